@@ -20,41 +20,36 @@ const stores = factStores('metadata', ({ object }) => {
 /** A result keeps its owner after its Pod is deleted. */
 const lastOwners = new WeakMap<AuditedObject, AuditedObject>()
 
+type OwnerSetup = Omit<FollowSetup, 'changed'> & Readonly<{ clock: Clock; changed?: () => void }>
+
 /** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
 export class OwnerIndex {
-  readonly #setup: FollowSetup & { readonly clock: Clock; readonly namespace?: string | undefined }
+  readonly #setup: OwnerSetup
   readonly #kinds = new Map<string, FollowedKind<string>>()
   readonly #loaded = Promise.withResolvers<void>()
   #isClosed = false
 
-  constructor(setup: FollowSetup & { readonly clock: Clock; readonly namespace?: string | undefined }) {
+  constructor(setup: OwnerSetup) {
     this.#setup = setup
   }
 
   /** Starts the metadata watches if any of the objects can have an owner, and waits for the first lists. */
-  async load(objects: readonly AuditedObject[]): Promise<void> {
-    const { clock, namespace } = this.#setup
-    const isNeeded = (each: AuditedObject): boolean =>
-      isOwnedKind(each) && (namespace ?? each.namespace) === each.namespace
-    if (this.#isClosed || !objects.some(isNeeded)) return
+  async load(objects: readonly AuditedObject[], namespace?: string): Promise<void> {
+    const inScope = objects.filter(each => (namespace ?? each.namespace) === each.namespace)
+    if (this.#isClosed || !inScope.some(isOwnedKind)) return
     if (this.#kinds.size > 0) return this.#loaded.promise
     const changed = (): void => {
       const isLoading = this.#kinds
         .values()
         .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
       if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
-      this.#setup.changed()
+      this.#setup.changed?.()
     }
+    const wanted = { stores, ...(namespace && { namespace }) }
     for (const [kind, group] of ownedKinds)
-      this.#kinds.set(
-        kind,
-        new FollowedKind(
-          { ...this.#setup, changed },
-          { group, kind, stores, ...(namespace && { namespace }) },
-        ),
-      )
+      this.#kinds.set(kind, new FollowedKind({ ...this.#setup, changed }, { ...wanted, group, kind }))
     changed()
-    const timer = clock.after(loadTimeoutMs, this.#loaded.resolve)
+    const timer = this.#setup.clock.after(loadTimeoutMs, this.#loaded.resolve)
     await this.#loaded.promise
     timer.cancel()
   }

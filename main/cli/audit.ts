@@ -132,12 +132,7 @@ async function run(
   // What computes must not outlive a command that was interrupted.
   ended.addEventListener('abort', () => auditing.close(), { once: true })
   const telling = setInterval(() => tell(auditing.view()), tellEvery)
-  const owners = new OwnerIndex({
-    api,
-    watches: engine.watches,
-    clock: systemClock,
-    changed: () => undefined,
-  })
+  const owners = new OwnerIndex({ api, watches: engine.watches, clock: systemClock })
   try {
     await auditing.ended
     const view = auditing.view()
@@ -150,11 +145,8 @@ async function run(
     if (options.output === 'text') {
       const all = [...new Set([...(await auditing.findings()), ...(engines?.report.findings ?? [])])]
       await owners.load(all.map(({ object }) => object))
-      return {
-        view,
-        engines,
-        text: auditText(view, engines, countsEngines, foldByOwner(all, owners.ownerOf).length),
-      }
+      const rows = foldByOwner(all, owners.ownerOf).length
+      return { view, engines, text: auditText(view, engines, countsEngines, rows) }
     }
     const added = engines === null ? {} : { engines: engines.report, countsEngines }
     return { view, engines, text: (await auditing.file(options.output, ended, added)).text }
@@ -215,9 +207,10 @@ function auditText(
   const { groups, took, gaps, assumptions } = view
   const objects = engines === null ? view.totals.objects : view.done
   const policies = view.policies + (engines?.report.policies ?? 0)
-  const findings = view.totals.findings + (engines?.report.totals.findings ?? 0)
+  const { findings, omitted } = engines ? sumTotals(view.totals, engines.report.totals) : view.totals
   const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
-  const byOwner = rows < findings ? ` (${rows.toLocaleString('en-US')} by top-level owner)` : ''
+  const byOwner =
+    rows < findings && omitted === 0 ? ` (${rows.toLocaleString('en-US')} by top-level owner)` : ''
   const seconds = (took / 1000).toFixed(1)
   return [
     `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,

@@ -41,11 +41,8 @@ export async function engineResults(
   const { rows, caps } = inScope(mergeResults(audited, [], reported), scope)
   const evaluated = audited.filter(({ engine }) => engine !== undefined)
   const tally = new AuditTally()
-  tally.add(
-    rows.filter(({ source }) => source !== undefined),
-    0,
-    0,
-  )
+  const fromReports = rows.filter(({ source }) => source !== undefined)
+  tally.add(fromReports, 0, 0)
   const findings = [...evaluated, ...tally.findings]
   const totals = engines === undefined ? tally.totals : sumTotals(engines.totals, tally.totals)
   tally.add(evaluated, 0, 0)

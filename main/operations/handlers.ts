@@ -7,6 +7,7 @@ import { writeNewFile } from '../diagnostics/index.ts'
 import type { Watches } from '../watch/index.ts'
 import type { PlanRequest, Writes } from '../writes/index.ts'
 import { denialOf } from './access.ts'
+import { parameterUses } from './deletion/parameters.ts'
 import { previewDeletion } from './deletion/preview.ts'
 import { explainStuck } from './deletion/stuck.ts'
 import { sendIndependently } from './execute.ts'
@@ -74,7 +75,8 @@ export function createOperations(sources: OperationsSources): {
       'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
         const setup = setupOf(context, resourceOf(context, targets), signal)
         const { found } = await readTargets(setup, targets)
-        return previewDeletion(setup, found, { propagation, grace: -1 })
+        const preview = await previewDeletion(setup, found, { propagation, grace: -1 })
+        return { ...preview, consequences: [...(await parameterUses(setup, found)), ...preview.consequences] }
       },
       'operations.keys': async ({ context, ref }, signal) =>
         keysOf((await single(context, ref, signal)).target),

@@ -75,11 +75,7 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
         </Banner>
       )}
       <Consequences consequences={value.consequences} />
-      {value.consequences.length === 0 && (
-        <p className="hint-text">
-          No other objects will be deleted. The next step checks the impact on policies.
-        </p>
-      )}
+      {value.consequences.length === 0 && <p className="hint-text">No other objects will be deleted.</p>}
     </>
   )
 }

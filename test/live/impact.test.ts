@@ -171,6 +171,17 @@ it('reports no effect for a reworded message', async () => {
   expect(await applying(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
 })
 
+it('names the policies of a parameter in the first step of its deletion', async () => {
+  const targets = [ref('', 'configmaps', 'limits', 'one')]
+  const preview = await app.engine.handlers['operations.deletionPreview'](
+    { context: app.context, targets, propagation: null },
+    never,
+  )
+  expect(preview.consequences).toMatchObject([
+    { text: expect.stringContaining('lose a parameter'), objects: [{ ref: { name: 'limit' } }] },
+  ])
+})
+
 it('evaluates a changed and a deleted parameter', async () => {
   expect(headlines(await applying(configMap('limits', '3')))).toEqual(['Would deny 1 existing Deployment'])
   const deleted = headlines(await operating(deletion, ref('', 'configmaps', 'limits', 'one')))

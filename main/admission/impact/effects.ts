@@ -31,6 +31,7 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
 }
 
 const maxCauses = 20
+const cause = (source: string, message: string): ImpactCause => ({ source, message, count: 0, examples: [] })
 
 export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
@@ -57,58 +58,36 @@ function effectOf(
   causes: readonly ImpactCause[],
   count: number = causes.length,
 ): readonly ImpactEffect[] {
+  const omittedCauses = Math.max(0, causes.length - maxCauses)
   if (count === 0) return []
-  return [
-    {
-      id,
-      severity,
-      headline,
-      count,
-      causes: causes.slice(0, maxCauses),
-      omittedCauses: Math.max(0, causes.length - maxCauses),
-    },
-  ]
+  return [{ id, severity, headline, count, causes: causes.slice(0, maxCauses), omittedCauses }]
 }
 
 export function findingEffects(
   added: readonly Finding[],
   resolved: readonly Finding[],
 ): readonly ImpactEffect[] {
-  const causesOf = (findings: readonly Finding[]): readonly ImpactCause[] =>
-    foldFindings(findings).map(({ title, severity, members }) => ({
-      source: `${title} (${severity}) in ${[...new Set(members.map(({ objects }) => objects[0]?.ref.name))].join(', ')}`,
-      message: [...new Set(members.flatMap(({ evidence }) => evidence))].slice(0, maxCauses).join(' '),
-      count: 0,
-      examples: [],
-    }))
+  const effect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
+    const causes = foldFindings(findings).map(({ title, severity, members }) => {
+      const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
+      const evidence = [...new Set(members.flatMap(each => each.evidence))]
+      return cause(`${title} (${severity}) in ${names.join(', ')}`, evidence.slice(0, maxCauses).join(' '))
+    })
+    return effectOf(
+      id,
+      level,
+      `Would ${verb} ${counted(findings.length, 'finding')}`,
+      causes,
+      findings.length,
+    )
+  }
   const has = (severity: Finding['severity']): boolean => added.some(each => each.severity === severity)
   const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
-  return [
-    ...effectOf(
-      'findings',
-      severity,
-      `Would add ${counted(added.length, 'finding')}`,
-      causesOf(added),
-      added.length,
-    ),
-    ...effectOf(
-      'resolved',
-      'info',
-      `Would resolve ${counted(resolved.length, 'finding')}`,
-      causesOf(resolved),
-      resolved.length,
-    ),
-  ]
+  return [...effect('findings', severity, 'add', added), ...effect('resolved', 'info', 'resolve', resolved)]
 }
 
 /** Effects that hold even if no existing object matches: Pod Security levels and webhook rules. */
 export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
-  const cause = (source: string, message: string): ImpactCause => ({
-    source,
-    message,
-    count: 0,
-    examples: [],
-  })
   const levels = changes.flatMap(change => levelChangeOf(change) ?? [])
   const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(each => cause(...each)))
   const reconfigured = changes.flatMap(change => changedCalls(change).map(each => cause(...each)))

@@ -21,6 +21,8 @@ import { configurationEffects, findingEffects, objectEffects } from './effects.t
 import { expressionsIn, type FindingChanges, findingChanges } from './findings.ts'
 import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
 
+export { usesParameter } from './scope.ts'
+
 interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
@@ -59,7 +61,7 @@ function openImpact(
   let recompute: () => void = () => undefined
   const onChange = (): void => recompute()
   const expressions = new ThreadExpressions(thread, onChange)
-  const owners = new OwnerIndex({ api, watches, clock, changed: () => undefined })
+  const owners = new OwnerIndex({ api, watches, clock })
   const decode = bundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null

@@ -153,7 +153,7 @@ function hasParamKind(policy: KubeObject, change: ObjectChange): boolean {
 }
 
 /** A selector or an unreadable binding counts as a use. The evaluation finds out whether it is one. */
-function usesParameter(policy: KubeObject, change: ObjectChange, bindings: readonly Known[]): boolean {
+export function usesParameter(policy: KubeObject, change: ObjectChange, bindings: Known[]): boolean {
   if (!hasParamKind(policy, change)) return false
   if (bindings.some(known => gapOf(known) !== null)) return true
   return bindings.flatMap(itemsOf).some(binding => {

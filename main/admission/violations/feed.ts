@@ -31,6 +31,7 @@ interface Audited {
 }
 
 const noAudit: Audited = { findings: [], notEvaluated: [], gaps: [], run: null }
+const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 const minDebounceMs = 100
 /** Merging and sorting take longer with more results, so they run less often. */
 const resultsPerMs = 20
@@ -58,7 +59,7 @@ export class ViolationFeed {
     this.#publish = publish
     const changed = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
     this.#reports = new Reports({ api, watches: setup.watches, changed }, scope.object?.namespace)
-    this.#owners = new OwnerIndex({ ...setup, api, changed, namespace: scope.object?.namespace })
+    this.#owners = new OwnerIndex({ ...setup, api, changed })
     this.#unsubscribe = setup.audits.revision.subscribe(changed)
     this.#schedule(0)
   }
@@ -84,12 +85,9 @@ export class ViolationFeed {
     const audit = run === undefined ? audits.latest(context) : audits.get(run)
     const audited = audit === undefined ? noAudit : await readAudit(audit, object)
     // Reports describe the current policies, so they do not belong in the results of a draft.
-    const state = audit?.hasDraft
-      ? { isLoading: false, hasReports: false, gaps: [], reported: [] }
-      : this.#reports.state()
-    await this.#owners.load(
-      [audited, ...state.reported].flatMap(each => each.findings.map(({ object }) => object)),
-    )
+    const state = audit?.hasDraft ? noReports : this.#reports.state()
+    const objects = [audited, ...state.reported].flatMap(({ findings }) => findings.map(each => each.object))
+    await this.#owners.load(objects, object?.namespace)
     this.#finish(audit, audited, state)
   }
 

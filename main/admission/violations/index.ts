@@ -143,15 +143,8 @@ function openView(
         ...(isLoading ? ['The reports were still loading.'] : []),
         ...[...gaps, ...caps.map(capText), ...(audit?.remarks().gaps ?? []), ...engineGaps(engines)],
       ]
-      return auditCsv(
-        {
-          findings: rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row),
-          totals,
-          gaps: all,
-          assumptions: [],
-        },
-        true,
-      )
+      const findings = rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row)
+      return auditCsv({ findings, totals, gaps: all, assumptions: [] }, true)
     },
   }
 }

@@ -48,24 +48,19 @@ export function mergeResults(
     ),
   ]
   const capped = reported.flatMap(({ cap }) => cap ?? [])
-  const listed = new Map<string, number>()
-  for (const row of capped.length === 0 ? [] : rows) {
+  const listed = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
     const { kind, policy, binding } = sourceRule(row)
-    if (kind === 'ConstraintTemplate' && isViolation(row)) increment(listed, `${policy}/${binding}`)
-  }
+    return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
+  })
   const caps = capped
     .map(({ policy, binding = '', total }) => ({
       policy,
       binding,
       total,
-      listed: listed.get(`${policy}/${binding}`) ?? 0,
+      listed: listed[`${policy}/${binding}`] ?? 0,
     }))
     .filter(cap => cap.listed < cap.total)
   return { rows, caps }
-}
-
-function increment<Key>(counts: Map<Key, number>, key: Key): void {
-  counts.set(key, (counts.get(key) ?? 0) + 1)
 }
 
 /** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
@@ -144,17 +139,8 @@ export function filterRows(
     if (words.length === 0) return true
     const { kind, namespace, name } = row.object
     const { engine, policy } = sourceRule(row)
-    const all = [
-      engine,
-      policy,
-      ruleLabel(row),
-      row.source ?? 'audit',
-      kind,
-      `${namespace}/${name}`,
-      row.message,
-    ]
-      .join('\n')
-      .toLowerCase()
+    const rule = `${engine ?? ''} ${policy} ${ruleLabel(row)} ${row.source ?? 'audit'}`
+    const all = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
     return words.every(word => all.includes(word)) || (row.members?.some(matches) ?? false)
   }
   return rows.filter(matches)

@@ -19,12 +19,7 @@ interface ViolationsProps {
 }
 
 const firstQuery: ViolationQuery = { start: 0, count: 120 }
-const groupings = [
-  { id: 'owner', label: 'owner' },
-  { id: 'policy', label: 'policy' },
-  { id: 'namespace', label: 'namespace' },
-  { id: 'none', label: 'nothing' },
-]
+const groupings = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
 
 /** The results of the audit, PolicyReports and constraint status in one table. */
 export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
@@ -130,11 +125,11 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
       <Select
         label="Group by"
         options={groupings}
-        value={query.groupBy ?? (query.isUnfolded ? 'none' : 'owner')}
+        value={query.groupBy ?? (query.isUnfolded ? 'nothing' : 'owner')}
         onChange={id =>
           onChange({
             groupBy: id === 'policy' || id === 'namespace' ? id : undefined,
-            isUnfolded: id === 'none',
+            isUnfolded: id === 'nothing',
             group: undefined,
             sort: undefined,
           })
@@ -191,6 +186,7 @@ function NoResults({
   const policies = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
     audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
+  const outcome = isDraft ? draftText(totals) : 'No violations found.'
   if (policies === 0)
     return isComplete ? (
       <EmptyState
@@ -207,13 +203,7 @@ function NoResults({
   return (
     <EmptyState
       meaning={isComplete ? 'good' : 'unknown'}
-      title={
-        isComplete
-          ? isDraft
-            ? draftText(totals)
-            : 'No violations found.'
-          : 'No violations found in the data that could be loaded.'
-      }
+      title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
       detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(audit.done, 'object')} (${counted(totals.evaluations, 'evaluation')}).`}
     />
   )

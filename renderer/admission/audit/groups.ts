@@ -32,10 +32,8 @@ const numbers = new Intl.NumberFormat('en-US')
 /** How far a run is, e.g. `4,500 of 10,231 objects · 9 policies · 3.2 s`. */
 export function progressText({ state, done, wanted, policies, engines, took }: AuditView): string {
   const seconds = took < 1000 ? `${Math.round(took)} ms` : `${(took / 1000).toFixed(1)} s`
-  const objects =
-    state === 'done' || wanted <= done
-      ? `${numbers.format(done)} ${done === 1 ? 'object' : 'objects'}`
-      : `${numbers.format(done)} of ${numbers.format(wanted)} objects`
+  const isDone = state === 'done' || wanted <= done
+  const objects = isDone ? counted(done, 'object') : `${numbers.format(done)} of ${counted(wanted, 'object')}`
   return `${objects} · ${counted(policies + (engines?.policies ?? 0), 'policy', 'policies')} · ${seconds}`
 }
 

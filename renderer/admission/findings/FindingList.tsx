@@ -7,7 +7,7 @@ import { takesRowKeys } from '../../table/index.ts'
 import { Chip, MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
 import styles from './Findings.module.css'
-import { groupedFindings, meaningOf, severityMeanings, severityWords, subjectOf } from './shown.ts'
+import { meaningOf, severityMeanings, severityWords, subjectOf } from './shown.ts'
 
 export interface FindingListProps {
   readonly findings: readonly FindingRow[]
@@ -49,7 +49,7 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
         onKeyDown={onKeyDown}
         tabIndex={-1}
       >
-        {groupedFindings(findings).map(({ severity, findings: own }) => (
+        {[...Map.groupBy(findings, ({ severity }) => severity)].map(([severity, own]) => (
           // biome-ignore lint/a11y/useSemanticElements: a group of options, no set of fields
           <div
             key={severity}

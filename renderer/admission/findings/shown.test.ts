@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Finding } from '../../../shared/admission/findings/index.ts'
+import { type Finding, foldFindings } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView } from '../../../shared/ipc/index.ts'
 import {
   countsOf,
-  groupedFindings,
   lookedAtInWords,
   noFilter,
   progressInWords,
@@ -69,10 +68,9 @@ describe('findings', () => {
     [{ engine: 'gone' }, []],
   ])('that fit %j are %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
 
-  it('are grouped by severity, the worst first', () => {
-    expect(
-      groupedFindings(view.findings).map(({ severity, findings }) => [severity, findings.length]),
-    ).toEqual([
+  it('are folded by title and severity, and counted one by one', () => {
+    const alike = view.findings.map(each => ({ ...each, id: 'service-missing' as const, title: 'Same' }))
+    expect(foldFindings(alike).map(({ severity, members }) => [severity, members.length])).toEqual([
       ['high', 2],
       ['low', 1],
     ])

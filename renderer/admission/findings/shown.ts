@@ -1,6 +1,7 @@
-import type { Finding, FindingRow, FindingSeverity } from '../../../shared/admission/findings/index.ts'
+import type { Finding, FindingSeverity } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView } from '../../../shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import { filterWords } from '../../../shared/words/index.ts'
 import type { Meaning } from '../../ui/index.ts'
 
 export interface FindingFilter {
@@ -41,10 +42,7 @@ export function shownFindings(
   view: FindingsView,
   { text, severity, engine }: FindingFilter,
 ): readonly Finding[] {
-  const words = text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const words = filterWords(text)
   const own = engine === '' ? null : ownObjects(view, engine)
   return view.findings.filter(finding => {
     if (severity !== null && finding.severity !== severity) return false
@@ -68,19 +66,6 @@ function keyOf({ resource, namespace, name }: ObjectRef): string {
 function ownObjects({ engines }: FindingsView, id: string): ReadonlySet<string> {
   const objects = engines.find(engine => engine.id === id)?.objects ?? []
   return new Set(objects.map(({ ref }) => keyOf(ref)))
-}
-
-export interface FindingGroup {
-  readonly severity: FindingSeverity
-  readonly findings: readonly FindingRow[]
-}
-
-export function groupedFindings(findings: readonly FindingRow[]): readonly FindingGroup[] {
-  const groups = Map.groupBy(findings, finding => finding.severity)
-  return severities.flatMap(severity => {
-    const own = groups.get(severity)
-    return own === undefined ? [] : [{ severity, findings: own }]
-  })
 }
 
 export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingSeverity, number>> {

@@ -63,12 +63,16 @@ it.each([
   ['violations', run({}, {}, counts(3)), '3'],
   ['an undecided result', run({}, {}, counts(0, { isPartial: true })), 'Unknown'],
   ['a gap', run({ gaps: [{}] }, {}, counts(3)), '3+'],
-  ['counts that lag behind the audit', run({ run: 'b' }), '–'],
+  ['counts that lag behind the audit', run({ run: 'b' }), 'Not audited'],
   ['reported violations only', run({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
-  ['a canceled audit', run({ state: 'cancelled' }), '–'],
-  ['a draft', run({}, { draft: '' }), '–'],
-  ['another policy', run({}, { policies: ['keep'] }), '–'],
-  ['an audit older than the policy', run({ took: 200 }), '–'],
+  ['a canceled audit', run({ state: 'cancelled' }), 'Not audited'],
+  ['a draft', run({}, { draft: '' }), 'Not audited'],
+  ['another policy', run({}, { policies: ['keep'] }), 'Not audited'],
+  ['an audit older than the policy', run({ took: 200 }), 'Not audited'],
 ])('never counts unchecked objects as passed: %s', (_, audit, text) => {
-  expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual(['–', text, '–'])
+  expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
+    'Not audited',
+    text,
+    'Not audited',
+  ])
 })

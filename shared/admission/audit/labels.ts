@@ -18,14 +18,7 @@ export function ruleLabel(finding: AuditFinding): string {
   return rule === undefined ? policy : `${policy}/${rule}`
 }
 
-export function capText({
-  binding,
-  listed,
-  total,
-}: {
-  readonly binding: string
-  readonly listed: number
-  readonly total: number
-}): string {
+export function capText(cap: Readonly<{ binding: string; listed: number; total: number }>): string {
+  const { binding, listed, total } = cap
   return `Gatekeeper found ${counted(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
 }

@@ -22,7 +22,7 @@ test('lists policies with their problems, bindings and violations', async ({ pag
   const violations = row(/replica-limits/)
     .getByRole('gridcell')
     .last()
-  await expect(violations).toHaveText('–')
+  await expect(violations).toHaveText('Not audited')
   await details.getByRole('button', { name: 'Run audit' }).click()
   await expect(violations).toHaveText(/^\d+$/)
   await expectAccessible(page)
