@@ -28,6 +28,10 @@ export function AuditView({ context, place }: AuditViewProps) {
     navigate(addressOf.audit(context, { ...place, ...part }), { replace: isTyping })
   }
   const request = requestOf(context, place)
+  const edit = (text: string): void => {
+    change({ draft: text })
+    if (draft === '' && text.trim().includes('\n')) startAudit(key, { ...request, draft: text })
+  }
   const { view = null } = run ?? {}
   const isRunning = run !== null && run.error === null && isUnderWay(view?.state)
   const isOther = run !== null && JSON.stringify(run.request) !== JSON.stringify(request)
@@ -80,7 +84,7 @@ export function AuditView({ context, place }: AuditViewProps) {
                   label="Draft YAML"
                   autoFocus
                   text={draft}
-                  onChange={text => change({ draft: text })}
+                  onChange={edit}
                   placeholder={placeholder}
                   problem={problem}
                 />
