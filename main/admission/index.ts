@@ -33,7 +33,7 @@ import { violationHandlers } from './violations/index.ts'
 import { readBackend, readWebhooks } from './webhooks.ts'
 
 export { Auditing, notThere } from './audit/index.ts'
-export { admissionImpact, usesParameter } from './impact/index.ts'
+export { admissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export {
   assertDryRunSupported,

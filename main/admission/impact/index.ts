@@ -21,8 +21,6 @@ import { configurationEffects, findingEffects, objectEffects } from './effects.t
 import { expressionsIn, type FindingChanges, findingChanges } from './findings.ts'
 import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
 
-export { usesParameter } from './scope.ts'
-
 interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>

@@ -3,8 +3,11 @@ import {
   affectedNames,
   allOf,
   applyChanges,
+  hasParamKind,
   isEngineObject,
   type ObjectChange,
+  usesParameter,
+  versionsOf,
 } from '../../../shared/admission/audit/index.ts'
 import { engineResources } from '../../../shared/admission/engines/index.ts'
 import {
@@ -40,9 +43,6 @@ const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfigur
 
 export const isAdmissionKind = (kind: string): boolean =>
   [...policyKinds, ...bindingKinds, ...webhookKinds].includes(kind)
-
-const versionsOf = ({ before, after }: ObjectChange): readonly KubeObject[] =>
-  [before ?? [], after ?? []].flat()
 
 const isOf =
   (kinds: readonly string[]) =>
@@ -141,28 +141,6 @@ export function scopeOf(changes: readonly ObjectChange[], sources: Sources): Sco
         : []),
     ],
   }
-}
-
-function hasParamKind(policy: KubeObject, change: ObjectChange): boolean {
-  const wanted = at(policy, 'spec', 'paramKind')
-  const wantedGroup = parseApiVersion(textAt(wanted, 'apiVersion')).group
-  return versionsOf(change).some(
-    ({ apiVersion, kind }) =>
-      kind === textAt(wanted, 'kind') && parseApiVersion(apiVersion).group === wantedGroup,
-  )
-}
-
-/** A selector or an unreadable binding counts as a use. The evaluation finds out whether it is one. */
-export function usesParameter(policy: KubeObject, change: ObjectChange, bindings: Known[]): boolean {
-  if (!hasParamKind(policy, change)) return false
-  if (bindings.some(known => gapOf(known) !== null)) return true
-  return bindings.flatMap(itemsOf).some(binding => {
-    const ref = at(binding, 'spec', 'paramRef')
-    if (ref == null || textAt(binding, 'spec', 'policyName') !== policy.metadata.name) return false
-    return versionsOf(change).some(({ metadata }) =>
-      (['name', 'namespace'] as const).every(field => ['', metadata[field]].includes(textAt(ref, field))),
-    )
-  })
 }
 
 /** Parameters are almost always ConfigMaps or custom resources. */

@@ -1,5 +1,5 @@
+import { usesParameter } from '../../../shared/admission/audit/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
-import { usesParameter } from '../../admission/index.ts'
 import { listIfReadable } from '../listing.ts'
 import { concerning } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
@@ -9,7 +9,7 @@ export async function parameterUses(setup: Setup, targets: readonly Target[]): P
   const list = (kind: string) => listIfReadable(setup, { group: 'admissionregistration.k8s.io', kind })
   const uses = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
     const [policies, { found }] = await Promise.all([list(kind), list(`${kind}Binding`)])
-    const bindings = [{ state: 'known', items: found.map(({ object }) => object) } as const]
+    const bindings = [{ state: 'known', staleSince: null, items: found.map(({ object }) => object) } as const]
     return policies.found.filter(policy =>
       targets.some(({ object }) => usesParameter(policy.object, { before: object, after: null }, bindings)),
     )
