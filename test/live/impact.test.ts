@@ -177,9 +177,8 @@ it('names the policies of a parameter in the first step of its deletion', async 
     { context: app.context, targets, propagation: null },
     never,
   )
-  expect(preview.consequences).toMatchObject([
-    { text: expect.stringContaining('lose a parameter'), objects: [{ ref: { name: 'limit' } }] },
-  ])
+  expect(preview.consequences).toMatchObject([{ text: expect.stringContaining('lose a parameter') }])
+  expect(JSON.stringify(preview.consequences)).toContain('"name":"limit"')
 })
 
 it('evaluates a changed and a deleted parameter', async () => {

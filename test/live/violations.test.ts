@@ -143,7 +143,10 @@ async function until<Value>(
 }
 
 const openView = ({ engine, context }: WritingEngine) =>
-  engine.handlers['violations.view']({ context, query: { start: 0, count: 10 } }, () => undefined)
+  engine.handlers['violations.view'](
+    { context, query: { start: 0, count: 10, isUnfolded: true } },
+    () => undefined,
+  )
 const isLimited = (gap: string): boolean => gap.includes('only these namespaces')
 const isLoaded = ({ isLoading }: ViolationsView): boolean => !isLoading
 

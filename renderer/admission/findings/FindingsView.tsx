@@ -103,6 +103,7 @@ function FindingsPart({ context, view, chosen }: PartProps) {
           direction="columns"
           label="Resize details pane"
           share={58}
+          isExpandable
           first={
             <FindingList
               findings={rows}
