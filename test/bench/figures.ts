@@ -19,6 +19,14 @@ export function reported(): readonly Figure[] {
   return figures
 }
 
+/** Replaces the figures of repeated runs with their medians. */
+export function reportMedians(): void {
+  for (const [id, all] of Map.groupBy(figures.splice(0), figure => figure.id)) {
+    const values = all.map(({ value }) => value)
+    report(id, percentile(values, 0.5), all[0]?.unit ?? '', all[0]?.must)
+  }
+}
+
 /** The given share of the values lies at or below the answer. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b)

@@ -2,6 +2,7 @@
  * The benchmarks, one after the other, each printing its figures:
  *   npm run bench                      all
  *   npm run bench -- --only pods,idle  some
+ *   npm run bench -- --runs 5          repeats them, and judges the medians
  *   npm run bench -- --json            a report in JSON at the end too
  *   npm run bench -- --gate            fails when a count or a ratio misses its bound
  * See docs/benchmarks.md.
@@ -17,7 +18,7 @@ import { benchChurn } from './churn.ts'
 import { benchContexts } from './contexts.ts'
 import { benchDump } from './dump.ts'
 import { benchEdit } from './edit.ts'
-import { type Figure, reported } from './figures.ts'
+import { type Figure, reported, reportMedians } from './figures.ts'
 import { benchHeap } from './heap.ts'
 import { benchIdle } from './idle.ts'
 import { benchLogScaling } from './logScaling.ts'
@@ -89,6 +90,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
 const { values } = parseArgs({
   options: {
     only: { type: 'string', default: '' },
+    runs: { type: 'string', default: '1' },
     json: { type: 'boolean', default: false },
     gate: { type: 'boolean', default: false },
   },
@@ -99,10 +101,15 @@ if (unknown.length > 0) {
   console.error(`There is no benchmark ${unknown.join(', ')}; there are ${Object.keys(benches).join(', ')}.`)
   process.exit(2)
 }
+const runs = Number(values.runs)
+if (!Number.isInteger(runs) || runs < 1) {
+  console.error('--runs must be a positive integer.')
+  process.exit(2)
+}
 const failures: string[] = []
 const load = loadavg()[0] ?? 0
 console.log(`${availableParallelism()} cores; load before the first benchmark ${load.toFixed(1)}`)
-for (const name of wanted) {
+for (const name of Array.from({ length: runs }, () => wanted).flat()) {
   const began = performance.now()
   try {
     await benches[name]?.()
@@ -114,6 +121,10 @@ for (const name of wanted) {
     }
   }
   console.log(`${name} took ${((performance.now() - began) / 1000).toFixed(0)} s`)
+}
+if (runs > 1) {
+  console.log(`Medians of ${runs} runs:`)
+  reportMedians()
 }
 const missed = reported().filter(isMissed)
 for (const { id, value, unit, must } of missed) console.log(`misses: ${id} is ${value} ${unit}, must ${must}`)

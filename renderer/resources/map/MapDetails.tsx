@@ -141,10 +141,7 @@ function FoldedFacts({
 
 /** All edges of a node, including those that the outline's spanning tree leaves out. */
 function Relations(
-  props: { readonly group: MapGroup; readonly node: MapNode; WorkloadCard } & Pick<
-    MapDetailsProps,
-    'onSelect'
-  >,
+  props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
 ) {
   const { group, node, onSelect } = props
   return relationsOf(group, node).map(([label, others]) => (
