@@ -5,8 +5,8 @@ import { useStream } from '../../live/index.ts'
 import { Button, Chip, DefinitionList } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
 import type { AdmissionTabProps } from './AdmissionTab.tsx'
-import { StepName } from './StepName.tsx'
-import { outcomeLabel, severityOf, stateMeanings, stepState } from './steps.ts'
+import { outcomeLabel, severityOf, stateMeanings, stepState, stepTitle } from './steps.ts'
+import { stepAddress } from './stepTarget.ts'
 import { matchingSteps, stepIdentity } from './verdict.ts'
 
 const maxUnfolded = 5
@@ -25,6 +25,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
   // An engine's unreadable policies are not a gap. They only make its webhook unknown.
   const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
+  const links = { context, discovery: null, namespace: objectRef.namespace }
   const list = (all: readonly TraceStep[]): ReactNode => (
     <span className={styles.links}>
       {all.length === 0 && (isComplete ? 'None' : 'Unknown')}
@@ -33,7 +34,7 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
         .slice(0, isExpanded ? undefined : maxUnfolded)
         .map(step => (
           <span key={stepIdentity(step)} title={visibleText(step.reason)}>
-            <StepName step={step} links={{ context, discovery: null, namespace: objectRef.namespace }} />{' '}
+            <a href={stepAddress(step, links)}>{visibleText(stepTitle(step))}</a>{' '}
             {severityOf(step) >= 0 && (
               <Chip meaning={stateMeanings[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
             )}

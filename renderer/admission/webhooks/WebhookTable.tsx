@@ -28,7 +28,6 @@ const columns = [
   { title: 'Latency', look: styles.callsColumn },
   { title: 'Rules', look: styles.wordsColumn },
   { title: 'On failure', look: styles.failureColumn },
-  { title: 'Problems', look: styles.problemsColumn },
 ]
 
 const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
@@ -164,9 +163,12 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
           <BreakableName name={webhook.name} />
         </span>
       </td>
-      <td title={reason}>
+      <td className={styles.status} title={reason}>
         <Chip meaning={meaning}>{label}</Chip>
-        <span className={styles.second}>{visibleText(reason)}</span>
+        <ProblemChips problems={entry.problems} most={maxProblems} />
+        {(meaning === 'bad' || meaning === 'warning') && (
+          <span className={styles.second}>{visibleText(reason)}</span>
+        )}
       </td>
       <td
         title={
@@ -198,9 +200,6 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       <td className={styles.failure}>
         <span className={styles.failurePolicy}>{webhook.failurePolicy.value}</span>{' '}
         {webhook.timeoutSeconds.value} s
-      </td>
-      <td className={styles.problems}>
-        <ProblemChips problems={entry.problems} most={maxProblems} />
       </td>
     </tr>
   )
