@@ -44,8 +44,8 @@ export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEf
           only === undefined
             ? counted(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
             : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only)}`)
-        const members = memberKinds.length === 1 ? `${memberKinds[0]}s` : 'parts'
-        const objects = isIndirect ? `${members} of ${owners}` : owners
+        const members = memberKinds.length === 1 ? `${memberKinds[0]}s of` : 'objects in'
+        const objects = isIndirect ? `${members} ${owners}` : owners
         return { id, severity, headline: headline(objects), count, causes, omittedCauses }
       }),
   )

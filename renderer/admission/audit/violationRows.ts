@@ -22,7 +22,7 @@ const subject: readonly ShownColumn[] = [
   cell(1, 'Policy', 'The policy and its rule, or the constraint', { widest: 21 }),
   cell(2, 'Kind', 'The kind of the object', { widest: 14 }),
   cell(7, 'Namespace', 'The namespace of the object', { widest: 14 }),
-  { type: 'name', name: 'Name', description: 'The name of the object', widest: 20 },
+  { type: 'name', name: 'Name', description: 'The name of the object', widest: 26 },
 ]
 const message = cell(5, 'Message', 'The message of the policy', { widest: 90 })
 

@@ -99,7 +99,6 @@ test('auditing a draft policy', async ({ page, open }) => {
     const editor = page.getByRole('textbox', { name: 'Draft YAML' })
     await editor.click()
     await page.keyboard.insertText(draft)
-    await page.getByRole('button', { name: 'Test draft' }).click()
     const result = page.getByRole('region', { name: 'Result' })
     await expect(
       result
@@ -122,8 +121,8 @@ test('auditing a draft policy', async ({ page, open }) => {
     await page.getByRole('textbox', { name: 'Draft YAML' }).click()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.press('Delete')
+    await expect(page.getByRole('button', { name: 'Test draft' })).toBeDisabled()
     await page.keyboard.insertText(slowDraft)
-    await page.getByRole('button', { name: 'Test draft' }).click()
     const result = page.getByRole('region', { name: 'Result' })
     await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
     await page.getByRole('button', { name: 'Cancel' }).click()

@@ -32,6 +32,21 @@ test('Findings', async ({ page, open, context }) => {
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
   })
 
+  await test.step('folds findings with the same title, and opens each of them', async () => {
+    await page.getByRole('button', { name: /\d+ high/ }).click()
+    await page
+      .getByRole('option', { name: /\d findings/ })
+      .first()
+      .click()
+    await page.getByRole('button', { name: /Finding 1 of/ }).click()
+    await page
+      .getByRole('listbox', { name: /Finding 1 of/ })
+      .getByRole('option')
+      .nth(1)
+      .click()
+    await expect(page.getByRole('button', { name: /Finding 2 of/ })).toBeVisible()
+  })
+
   await test.step('shows the detected engines', async () => {
     await page.getByRole('tab', { name: /Engines/ }).click()
     await expect(page.getByText(/Detected by .*cert-manager/)).toBeVisible()
