@@ -459,10 +459,11 @@ test('no planted credential reaches the log, the timings or a support bundle, in
 
 test('with names hidden, no name of a context, a cluster, a user, a server or a folder is in the bundle', async () => {
   const { handlers } = engine
+  await handlers['settings.change']({ contextAliases: { sample: 'Acme billing' } }, quiet)
   const preview = await handlers['diagnostics.prepareBundle']({ hidesNames: true }, quiet)
   for (const { name } of preview.files) {
     const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, quiet)
-    for (const hidden of [folder, 'execBabbles', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
+    for (const hidden of [folder, 'Acme', 'execBabbles', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
       expect(text, `${hidden} in ${name}`).not.toContain(hidden)
   }
   const shown = await handlers['diagnostics.prepareBundle']({ hidesNames: false }, quiet)

@@ -215,8 +215,9 @@ function addPaths(hiding: NameHiding, settings: unknown): void {
   const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = settings as Readonly<
     Record<string, unknown>
   >
-  const { namespaces, usedNamespaces, defaultNamespaces } = others
+  const { namespaces, usedNamespaces, defaultNamespaces, contextAliases } = others
   for (const path of textsIn(kubeconfigPaths)) hiding.add('file', path)
+  for (const alias of textsIn(contextAliases)) hiding.add('context', alias)
   for (const pattern of textsIn([protectedContexts, confirmTyping])) hiding.add('context', pattern)
   for (const name of textsIn([namespaces, usedNamespaces, defaultNamespaces])) hiding.add('namespace', name)
 }

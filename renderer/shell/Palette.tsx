@@ -92,6 +92,7 @@ function Search({ onClose, ...source }: PaletteProps) {
             id={`${id}${index}`}
             role="option"
             title={item.tooltip}
+            data-group={item.group}
             aria-selected={index === current}
             tabIndex={-1}
             className={`${styles.item} ${index === current ? styles.current : ''} ${item.group === 'Causes' ? styles.cause : ''}`}

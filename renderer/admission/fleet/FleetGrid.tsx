@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { commandOf } from '../../keys/index.ts'
+import { currentContexts } from '../../live/index.ts'
 import { stepTo } from '../../parts/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
@@ -85,7 +86,12 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
             <th scope="col">Policy or webhook</th>
             {members.map(({ context }, index) => (
               <th key={context} scope="col">
-                <span className={styles.context}>{visibleText(nameOf(context))}</span>
+                <span
+                  className={styles.context}
+                  title={currentContexts().find(({ id }) => id === context)?.name}
+                >
+                  {visibleText(nameOf(context))}
+                </span>
                 {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
               </th>
             ))}
