@@ -69,7 +69,11 @@ function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }:
 
 function linkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
   const linked = rows.filter(({ policy }) => isLinked(policy, selection))
-  return (linked.find(({ key }) => key === selection.binding) ?? linked[0])?.key ?? null
+  // A violation knows only the template's name, which is the constraint's kind in lowercase.
+  return (
+    (linked.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? linked[0])?.key ??
+    null
+  )
 }
 
 function subjectOf({ policy, binding }: PolicySelection): string {
@@ -147,7 +151,7 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
             <PolicyDetail
               {...{ context, run }}
               policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
-              constraint={key === selected.policy.id ? undefined : key}
+              constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
               namespaces={catalog.namespaces}
               marked={linked ? selection : undefined}
             />

@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
 import { meaningOfFinding } from '../../../shared/admission/index.ts'
 import type { PolicySelection } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
@@ -27,7 +27,7 @@ interface PolicyDetailProps {
   readonly run: PolicyResults | null
   /** The binding and rules that the address selects. */
   readonly marked: PolicySelection | undefined
-  readonly constraint: string | undefined
+  readonly constraint: CatalogBinding | undefined
 }
 
 export function PolicyDetail({
@@ -39,9 +39,9 @@ export function PolicyDetail({
   constraint,
 }: PolicyDetailProps): ReactNode {
   const scroller = useRef<HTMLElement>(null)
-  const view = `${constraint ?? policy.id} ${JSON.stringify(marked)}`
+  const view = `${constraint?.id ?? policy.id} ${JSON.stringify(marked)}`
   const [chosen, setChosen] = useState<{ readonly view: string; readonly node: string | null } | null>(null)
-  const binding = constraint ?? marked?.binding
+  const binding = constraint?.id ?? marked?.binding
   const node = chosen?.view === view ? chosen.node : binding ? `binding ${binding}` : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
   useLayoutEffect(() => {
@@ -94,7 +94,7 @@ export function PolicyDetail({
             )}
           </div>
           <div className={detail.part}>
-            <PolicyViolations context={context} policy={policy} run={run} />
+            <PolicyViolations {...{ context, policy, run }} constraint={constraint?.name} />
             <PolicyCounts context={context} id={policy.id} />
             <Related context={context} policy={policy} />
             <BindingList

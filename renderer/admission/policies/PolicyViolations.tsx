@@ -25,13 +25,16 @@ interface PolicyViolationsProps {
   readonly context: ContextId
   readonly policy: CatalogPolicy
   readonly run: PolicyResults | null
+  readonly constraint: string | undefined
 }
 
-export function PolicyViolations({ context, policy, run: results }: PolicyViolationsProps): ReactNode {
-  const violations = violationsOf(policy, results)
+export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
+  const { context, policy, run: results, constraint } = props
+  const policies = [constraint ?? policy.name]
+  const violations = violationsOf(policy, results, constraint)
   const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []
   const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
-  const scope = { context, policies: [policy.name], policyKind: policy.kind, namespaces }
+  const scope = { context, policies, policyKind: policy.kind, namespaces }
   const view = useStream('violations.view', hasRows ? { ...scope, query } : null).value
   if (!policy.tools.includes('audit') && violations === null) return null
   const run = results?.run ?? null
@@ -59,7 +62,7 @@ export function PolicyViolations({ context, policy, run: results }: PolicyViolat
       <p className={styles.caption}>
         {isRunning ? 'Auditing…' : <Caption run={run} violations={violations} />}
       </p>
-      <a className={styles.text} href={addressOf.audit(context, { policies: [policy.name], namespaces })}>
+      <a className={styles.text} href={addressOf.audit(context, { policies, namespaces })}>
         Open in Violations
       </a>
     </Section>

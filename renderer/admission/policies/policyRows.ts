@@ -45,7 +45,7 @@ const columns: readonly Column[] = Object.entries({
   Violations: 'Violations from reports and the last audit. A dash means not checked.',
 }).map(([name, description]) => ({ name, description, type: 'string', priority: 0 }))
 
-const isEssential = columns.map(({ name }) => name !== 'Engine' && name !== 'Resources')
+const isEssential = columns.map(({ name }) => !['Engine', 'Resources', 'Namespaces'].includes(name))
 const narrowColumns = columns.filter((_, index) => isEssential[index])
 
 /** A narrow table omits the columns that the details pane and the filters also show. */

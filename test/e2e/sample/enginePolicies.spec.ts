@@ -3,12 +3,14 @@ import { item } from '../map.ts'
 import { goTo } from '../navigation.ts'
 
 test('shows Kyverno and Gatekeeper in Policies, Webhooks and the map', async ({ page, open }) => {
-  await page.setViewportSize({ width: 1024, height: 700 })
   await open()
   await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
   await goTo(page, 'policies?binding=RequiredAnnotation/labs-expiry')
   const grid = page.getByRole('grid', { name: 'Policies' })
-  await expect(grid.getByRole('row', { name: /requiredannotation Active Deny 1 of/ })).toBeVisible()
+  await expect(
+    grid.getByRole('row', { name: /labs-expiry \(requiredannotation\) Active Gatekeeper Deny .* 1 of/ }),
+  ).toBeVisible()
+  await page.setViewportSize({ width: 1024, height: 700 })
   await expect(grid.getByRole('columnheader', { name: 'Violations' })).toBeInViewport({ ratio: 0.99 })
 
   await goTo(page, 'webhooks?webhook=vpol.validate.kyverno.svc-fail')
