@@ -51,7 +51,7 @@ export function violationRef(
 
 /** Null for a tool that only writes reports, whose policies are not objects in the cluster. */
 function policyAddress(context: ContextId, violation: Violation): string | null {
-  const { engine = 'Kubernetes', kind, policy } = sourceRule(violation)
+  const { engine = 'Kubernetes', kind, policy, binding: name } = sourceRule(violation)
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
     return null
   const namespace = /^(Policy$|Namespaced)/.test(kind) ? violation.object.namespace : ''
@@ -59,7 +59,8 @@ function policyAddress(context: ContextId, violation: Violation): string | null 
     engine === 'Kubernetes'
       ? `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${policy}`
       : [kind, namespace, policy].filter(Boolean).join('/')
-  return formatAddress({ view: 'policies', context, selection: { policy: id, binding: '', rules: [] } })
+  const binding = kind === 'ConstraintTemplate' && name ? `${policy}/${name}` : ''
+  return formatAddress({ view: 'policies', context, selection: { policy: id, binding, rules: [] } })
 }
 
 interface ViolationLineProps {

@@ -5,7 +5,7 @@ import { useDiscovery, useSettings } from '../../live/index.ts'
 import { ViolationLine, violationRef } from '../../problems/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { VirtualTable } from '../../table/index.ts'
-import { useIsNarrow } from '../policies/useIsNarrow.ts'
+import { useIsWider } from '../../ui/index.ts'
 import styles from './Audit.module.css'
 import { draftColumns, groupColumns, narrowed, snapshotOf, violationColumns } from './violationRows.ts'
 
@@ -33,7 +33,7 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
   const discovery = useDiscovery(context)
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const snapshot = useMemo(() => snapshotOf(context, view), [context, view])
-  const isNarrow = useIsNarrow() || isDraft
+  const isNarrow = !useIsWider(1200) || isDraft
   const all = isDraft ? draftColumns : violationColumns
   const columns = useMemo(() => (isNarrow ? narrowed(all) : all), [isNarrow, all])
   const [active, setActive] = useState<Violation | undefined>()
