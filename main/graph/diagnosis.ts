@@ -22,9 +22,11 @@ import {
   sliceKind,
 } from './facts.ts'
 import { requiredLinks } from './graph.ts'
+import { isRoute } from './networkSpec.ts'
 import { podCause } from './podCauses.ts'
 import type { ClusterReader } from './reader.ts'
 import { RootCauses } from './rootCauses.ts'
+import { RouteCauses } from './routeCauses.ts'
 
 const stuckProgressMs = 15 * minutes
 /** Bounds the search below one object. Its other children are still diagnosed by themselves. */
@@ -38,11 +40,13 @@ export class Diagnosis implements RuleContext {
   readonly now: number
   readonly roots: RootCauses
   readonly #explanations = new Map<Fact, Explanation | null>()
+  readonly #routes: RouteCauses
   readonly #isLoaded: boolean
 
   constructor(reader: ClusterReader, now: number) {
     this.reader = reader
     this.now = now
+    this.#routes = new RouteCauses(reader)
     this.#isLoaded = reader.isComplete
     this.roots = new RootCauses(
       reader.evidence.reports.flatMap(({ failures }) => failures),
@@ -167,6 +171,7 @@ export class Diagnosis implements RuleContext {
     const links = requiredLinks(fact)
     const broken = links.find(link => this.reader.isMissing(link))
     if (broken !== undefined) return missingTarget(fact, broken)
+    if (isRoute(fact.kind)) return this.#routes.explain(fact)
     // Without this, every update would check the references of all healthy objects again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
     if (this.reader.isInScope(fact) && !isUnhealthy(fact) && !targetIds.includes('') && this.#isLoaded)

@@ -34,6 +34,7 @@ import { truncate } from '../../shared/words/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { FactStore } from '../live/index.ts'
 import type { Received, StoreKind } from '../watch/index.ts'
+import { networkSpecOf } from './networkSpec.ts'
 import { type Symptom, symptomOf } from './symptoms.ts'
 
 export type Labels = Readonly<Record<string, string>>
@@ -77,6 +78,7 @@ export interface Fact {
   readonly detail: string
   /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
   readonly endpoints: readonly string[]
+  readonly networkSpec: unknown
   /** Kept only for the few kinds whose fields are read later. */
   readonly object: KubeObject | null
 }
@@ -182,6 +184,7 @@ export function factOf(
             .filter(({ isReady }) => isReady)
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
         : none,
+    networkSpec: reuse(networkSpecOf(kind, object), previous?.networkSpec),
     object: keepsObject.test(kind.key) ? object : null,
   }
 }

@@ -108,7 +108,7 @@ async function tallyCauses(
 /** Picks the same cause to represent a problem, whatever the order of the objects. */
 function isEarlier(a: Cause, b: Cause): boolean {
   const order = (a.since || Number.MAX_VALUE) - (b.since || Number.MAX_VALUE)
-  return order === 0 ? a.responsible.name < b.responsible.name : order < 0
+  return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
 }
 
 function worstFirst(a: Tally, b: Tally): number {

@@ -21,7 +21,7 @@ export {
   selectorAt,
 } from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { routeKinds } from './network.ts'
+export { routeBackends, routeKinds } from './network.ts'
 export { finalizersOf, mainOwner, ownersOf } from './owners.ts'
 export { isPortNumber, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
 export { inapplicableToPod, summarizePod } from './podStatus.ts'

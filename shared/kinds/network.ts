@@ -15,19 +15,21 @@ export function serviceReferences(service: KubeObject): readonly Reference[] {
   return selectedPods(service, mapSelector(service, 'spec', 'selector'), isOptional)
 }
 
+/** The `backendRefs` of a Gateway API route, or the `service` of each backend of an Ingress. */
+export function routeBackends({ kind, spec }: KubeObject): readonly unknown[] {
+  const rules = listAt(spec, 'rules')
+  if (kind !== 'Ingress') return rules.flatMap(rule => listAt(rule, 'backendRefs'))
+  const paths = rules.flatMap(rule => listAt(rule, 'http', 'paths'))
+  return [at(spec, 'defaultBackend', 'service'), ...paths.map(path => at(path, 'backend', 'service'))]
+}
+
 export function ingressReferences(ingress: KubeObject): readonly Reference[] {
   const namespace = namespaceOf(ingress)
-  const backends = [
-    at(ingress, 'spec', 'defaultBackend'),
-    ...listAt(ingress, 'spec', 'rules').flatMap(rule =>
-      listAt(rule, 'http', 'paths').map(path => at(path, 'backend')),
-    ),
-  ]
   return [
-    ...backends
+    ...routeBackends(ingress)
       // The AWS Load Balancer Controller uses this port name for actions that have no Service.
-      .filter(backend => textAt(backend, 'service', 'port', 'name') !== 'use-annotation')
-      .flatMap(backend => named('routes to', kinds.service, namespace, textAt(backend, 'service', 'name'))),
+      .filter(backend => textAt(backend, 'port', 'name') !== 'use-annotation')
+      .flatMap(backend => named('routes to', kinds.service, namespace, textAt(backend, 'name'))),
     ...listAt(ingress, 'spec', 'tls').flatMap(tls =>
       named('uses TLS Secret', kinds.secret, namespace, textAt(tls, 'secretName')),
     ),
@@ -54,9 +56,7 @@ export function routeReferences(route: KubeObject): readonly Reference[] {
     ...listAt(route, 'spec', 'parentRefs').flatMap(parent =>
       gatewayReference('attached to', route, parent, { group: gatewayGroup, kind: 'Gateway' }),
     ),
-    ...listAt(route, 'spec', 'rules')
-      .flatMap(rule => listAt(rule, 'backendRefs'))
-      .flatMap(backend => gatewayReference('routes to', route, backend, kinds.service)),
+    ...routeBackends(route).flatMap(backend => gatewayReference('routes to', route, backend, kinds.service)),
   ]
 }
 

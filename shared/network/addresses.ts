@@ -6,6 +6,7 @@ const ipv6Offset = 1n << 33n
 
 export const allIpv4: Ranges = [0n, 1n << 32n]
 export const allIpv6: Ranges = [ipv6Offset, ipv6Offset + (1n << 128n)]
+export const anyAddress: Ranges = [...allIpv4, ...allIpv6]
 
 /** The addresses of a CIDR block or a single address, or null. Host bits are ignored. */
 export function parseBlock(text: string): Ranges | null {

@@ -115,7 +115,7 @@ function* servicePortRules(model: NetworkModel): Generator<{
 }
 
 /** The peers of the ingress rules that allow one of the ports. */
-function allowedPeers(
+export function allowedPeers(
   policies: readonly NetworkPolicy[],
   { pod }: Target['endpoint'],
   ports: Ranges,

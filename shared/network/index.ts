@@ -1,8 +1,10 @@
 /** Reachability under NetworkPolicy and the admin policy kinds. docs/network.md describes the rules. */
-export { parseBlock } from './addresses.ts'
+export { anyAddress, parseBlock } from './addresses.ts'
 export * from './checks.ts'
 export * from './connections.ts'
+export { findCutOff } from './cutOff.ts'
 export {
+  cached,
   isNetworkPolicy,
   isUnevaluatedKind,
   type NetworkInput,

@@ -1,0 +1,20 @@
+import { type KindName, routeBackends, routeKinds } from '../../shared/kinds/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
+import { isNetworkPolicy } from '../../shared/network/index.ts'
+
+export function isRoute({ group, kind }: KindName): boolean {
+  return routeKinds.some(each => each.kind === kind && each.group === group)
+}
+
+/** The fields that `RouteCauses` reads. Null for other kinds. */
+export function networkSpecOf(kind: KindName, object: KubeObject): unknown {
+  const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
+  if (kind.kind === 'Pod') {
+    const all = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
+    return { hostNetwork, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
+  }
+  if (kind.kind === 'Service') return { type, selector, ports }
+  if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null
+  const className = ingressClassName ?? textAt(object.metadata.annotations, 'kubernetes.io/ingress.class')
+  return { className, backends: routeBackends(object).filter(each => at(each, 'weight') !== 0) }
+}

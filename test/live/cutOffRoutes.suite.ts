@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { fromEdge, policy, routeObjects } from '../support/routeObjects.ts'
+import { warmCli } from '../support/warmCli.ts'
+import { mapOptions, startProduct } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
+
+const runCli = warmCli()
+const timeout = 60_000
+
+it('reports an Ingress in every view while a policy cuts off its backend', async ({ onTestFinished }) => {
+  const cluster = sharedCluster()
+  const kubectl = async (command: string, objects: readonly object[] = []) =>
+    (
+      await cluster.kubectl(command.split(' '), {
+        input: objects.map(each => JSON.stringify(each)).join('\n'),
+      })
+    ).stderr
+  const allow = (port: number | string) => policy({ ingress: [{ from: fromEdge, ports: [{ port }] }] })
+  // Pods are rejected until their namespace has its ServiceAccount.
+  await expect.poll(() => kubectl('apply -f -', routeObjects)).toBe('')
+  const product = await startProduct({ kubeconfig: cluster.kubeconfig })
+  onTestFinished(() => product.stop())
+  const { id: context } = await product.ready()
+  const title = 'NetworkPolicy web cuts off Ingress site'
+  const stream = product.client.open('graph.problems', { context, isBackground: true })
+  const untilListed = (isListed: boolean) =>
+    stream.until(
+      ({ complete, problems }) => complete && problems.some(each => each.title === title) === isListed,
+      timeout,
+    )
+  await untilListed(false)
+
+  await kubectl('apply -f -', [allow(80)])
+  expect((await untilListed(true)).problems.find(each => each.title === title)).toMatchObject({
+    code: 'networkPolicy',
+    responsible: { kind: 'NetworkPolicy', namespace: 'store', name: 'web' },
+    affected: [{ kind: 'Ingress', name: 'site' }],
+  })
+  await kubectl('apply -f -', [allow('http')])
+  await untilListed(false)
+  await kubectl('label namespace edge role-')
+  await untilListed(true)
+
+  const { nodes } = await product.client
+    .open('graph.map', { context, scope: { type: 'namespace', namespace: 'store' }, options: mapOptions })
+    .until(({ complete }) => complete, timeout)
+  expect(nodes.map(({ cause }) => cause?.title)).toContain(title)
+  for (const command of [['problems'], ['tree', 'ingress/site']]) {
+    const args = [...command, '-n', 'store', '--kubeconfig', cluster.kubeconfig]
+    expect((await runCli(args, { home: cluster.dir })).stdout).toContain(title)
+  }
+})
