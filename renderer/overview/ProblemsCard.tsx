@@ -1,10 +1,12 @@
-import { type ReactNode, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { namesInWords } from '../../shared/admission/index.ts'
 import { isNotInDump } from '../../shared/errors/index.ts'
 import type { ClusterProblems, Coverage } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
+import { commandOf } from '../keys/index.ts'
 import { addressOf } from '../routing/index.ts'
+import { takesRowKeys, targetOf } from '../table/index.ts'
 import { Button, Chip, MeaningMark } from '../ui/index.ts'
 import { ProblemRow } from './ProblemRow.tsx'
 import styles from './Problems.module.css'
@@ -34,7 +36,13 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
       {count === 0 ? (
         <NoProblems report={report} />
       ) : (
-        <ol className={styles.list} aria-label="Problems">
+        <ol
+          className={styles.list}
+          aria-label="Problems"
+          tabIndex={-1}
+          onKeyDown={moveFocus}
+          {...takesRowKeys}
+        >
           {shown.map(problem => (
             <ProblemRow key={problem.id} context={context} problem={problem} />
           ))}
@@ -60,6 +68,15 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
       {gaps.length > 0 && <Gaps gaps={gaps} namespaces={namespaces} />}
     </Card>
   )
+}
+
+function moveFocus(event: KeyboardEvent): void {
+  const rows = [...event.currentTarget.children]
+  const index = rows.findIndex(row => row.contains(document.activeElement))
+  const row = rows[targetOf(commandOf(event), index, initialRows, rows.length) ?? -1]
+  if (row === undefined) return
+  event.preventDefault()
+  row.querySelector('button')?.focus()
 }
 
 function NoProblems({ report }: { readonly report: ClusterProblems | null }): ReactNode {

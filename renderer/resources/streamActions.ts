@@ -25,6 +25,7 @@ export interface StreamAction {
   readonly action?: ActionId
   /** Why it cannot be done in this context; null when it can. */
   readonly refusal: string | null
+  readonly isDisabled: boolean
   /** Does it, or says why not. */
   readonly run: () => void
 }
@@ -53,6 +54,7 @@ export function streamActions(
       aliases,
       ...(keys === undefined || action === undefined ? {} : { keys, action }),
       refusal,
+      isDisabled: refusal !== null,
       // The dialogs say themselves that a context is protected.
       run: () => (refusal !== null && isData ? announce(refusal) : run(context, ref)),
     }

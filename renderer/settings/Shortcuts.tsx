@@ -73,7 +73,7 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
   const isChanged = id !== null && Object.hasOwn(chosen, id)
   return (
     <li className={styles.line}>
-      <span className={styles.what}>{what}</span>
+      <span>{what}</span>
       <span className={styles.keys}>
         {keys.length === 0 && <span className="secondary-text">Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>

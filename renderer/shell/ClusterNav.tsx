@@ -15,6 +15,7 @@ import type { Discovery } from '../../shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '../../shared/kinds/index.ts'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
 import { pluralOf } from '../../shared/kube/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { useDiscovery, useForwards, useSession, useSettings, useSnapshot } from '../live/index.ts'
 import {
   groupKinds,
@@ -140,14 +141,16 @@ function Resources(props: ResourcesProps) {
         {groups.filter(group => group.title === 'More').map(renderGroup)}
       </ul>
       {groups.length === 0 && !matchesHelm && <p className={styles.note}>{`No kinds match “${filter}”.`}</p>}
-      {failures.map(({ groupVersion, error }) => (
-        <p key={groupVersion} className={styles.failure} title={error.message}>
-          <MeaningMark meaning="warning" />
-          <span>
-            Discovery failed for <strong>{groupVersion}</strong>: {error.message}
-          </span>
-        </p>
-      ))}
+      {failures.length > 0 && (
+        <details className={styles.note}>
+          <summary>
+            <MeaningMark meaning="warning" /> {`${counted(failures.length, 'API')} unavailable`}
+          </summary>
+          {failures.map(({ groupVersion, error }) => (
+            <p key={groupVersion}>{`Discovery failed for ${groupVersion}: ${error.message}`}</p>
+          ))}
+        </details>
+      )}
     </>
   )
 }

@@ -58,7 +58,11 @@ export const NavItem = memo(function NavItem({
     >
       <ViewLink {...link} className={styles.link} title={isMissing ? `${title}: not in the snapshot` : title}>
         {ItemIcon && <ItemIcon aria-hidden="true" />}
-        <span className={styles.text}>{title}</span>
+        <span className={styles.text}>
+          {title
+            .split(/(?<=[a-z])(?=[A-Z])/)
+            .flatMap((word, index, words) => [word, <wbr key={words.slice(0, index).join('')} />])}
+        </span>
         {badge}
       </ViewLink>
       {children}

@@ -39,7 +39,7 @@ function Search({ onClose, ...source }: PaletteProps) {
     const before = currentAddress()
     onClose()
     item.run()
-    if (currentAddress() !== before) callForView()
+    if (currentAddress() !== before || /^(Views|Kinds|Objects)$/.test(item.group)) callForView()
   }
   const palette = usePalette(source, run)
   const { text, items: shown, selected: current } = palette

@@ -142,7 +142,7 @@ function sendToRows(event: KeyboardEvent, command: string): Handler {
     rows.dispatchEvent(
       new KeyboardEvent('keydown', { key, code, ctrlKey, metaKey, altKey, shiftKey, bubbles: true }),
     )
-    if (rowMoves.has(command)) rows.focus()
+    if (rowMoves.has(command) && !rows.contains(document.activeElement)) rows.focus()
   }
 }
 

@@ -73,16 +73,17 @@ function narrowed(
 ): readonly number[] {
   const missing = sum(widths) - room
   if (missing <= 0) return widths
+  const nameShare = columns.some(({ name }) => name === 'Message') ? 0.5 : leastName
   const gives = columns.map((column, index) =>
-    chosen.has(column.name) ? 0 : (widths[index] ?? 0) - leastOf(column, widths[index] ?? 0),
+    chosen.has(column.name) ? 0 : (widths[index] ?? 0) - leastOf(column, widths[index] ?? 0, nameShare),
   )
   const most = sum(gives)
   if (missing > most) return widths
   return widths.map((width, index) => width - ((gives[index] ?? 0) * missing) / most)
 }
 
-function leastOf(column: ShownColumn, width: number): number {
-  if (column.type === 'name') return Math.max(width * leastName, Math.min(width, leastText))
+function leastOf(column: ShownColumn, width: number, nameShare: number): number {
+  if (column.type === 'name') return Math.max(width * nameShare, Math.min(width, leastText))
   const isText =
     column.type === 'cell' && !column.isNumber && !column.showsHealth && !isStatusColumn(column.name)
   return isText ? Math.min(width, leastText) : width

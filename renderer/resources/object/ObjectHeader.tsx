@@ -114,17 +114,12 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
   const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
   const menu = [
     ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in dock', run: logs.run }]),
-    ...others.map(({ id, label, keys, run }) => ({
-      id,
-      label,
-      run,
-      ...(keys === undefined ? {} : { keys }),
-    })),
+    ...others,
   ]
   return (
     <>
       {first !== undefined && (
-        <Button keys={first.keys} onPress={first.run}>
+        <Button keys={first.keys} isDisabled={first.isDisabled} onPress={first.run}>
           {first.label}
         </Button>
       )}

@@ -15,14 +15,16 @@ import { useEventGroups } from './useEventGroups.ts'
 const columns = [
   column('Last seen', 'date'),
   column('Type'),
-  column('Count', 'integer', 'Total number of occurrences'),
   column('Reason'),
-  column('Message'),
   column('Name'),
+  column('Message'),
+  column('Count', 'integer', 'Total number of occurrences'),
   column('Kind'),
   column('Namespace'),
   column('First seen', 'date'),
 ]
+/** The details pane has the other fields. */
+const narrowColumns = columns.slice(0, 5)
 const newestFirst = { column: 'Last seen', descending: false }
 /** Where the detail fits beside the list. Pixels. */
 const roomy = 1150
@@ -101,6 +103,7 @@ interface EventTableProps extends Pick<PageProps, 'context' | 'events'> {
 
 function EventTable({ context, events, onActive }: EventTableProps) {
   const rows = useMemo(() => events.groups.map(rowOf), [events.groups])
+  const isRoomy = useIsWider(1400)
   const open = ({ key }: LocalRow) => {
     const subject = events.groups.find(({ id }) => id === key)?.subject ?? null
     if (subject !== null) navigate(addressOf.object(context, subject, 'events'))
@@ -110,7 +113,7 @@ function EventTable({ context, events, onActive }: EventTableProps) {
     <LocalTable
       label="Events"
       context={context}
-      columns={columns}
+      columns={isRoomy ? columns : narrowColumns}
       rows={rows}
       firstSort={newestFirst}
       onOpen={open}
@@ -125,7 +128,7 @@ function rowOf(group: EventGroup): LocalRow {
     key: id,
     namespace,
     name,
-    cells: [last, type, count, reason, message, name, kind, namespace, first],
+    cells: [last, type, reason, name, message, count, kind, namespace, first],
     figures: {},
   }
 }

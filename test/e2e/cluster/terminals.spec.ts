@@ -281,4 +281,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await page.getByRole('grid', { name: 'Pods' }).focus()
   await page.keyboard.press('s')
   await expect(page.getByRole('dialog')).toContainText('read-only')
+  await page.keyboard.press('Escape')
+  await page.getByRole('grid', { name: 'Pods' }).getByText('shop-0').dblclick()
+  await expect(page.locator('[data-view-active]').getByRole('button', { name: /^Shell/ })).toBeDisabled()
 })
