@@ -41,10 +41,10 @@ it('reports an Ingress in every view while a policy cuts off its backend', async
   await kubectl('label namespace edge role-')
   await untilListed(true)
 
-  const { nodes } = await product.client
+  const { groups } = await product.client
     .open('graph.map', { context, scope: { type: 'namespace', namespace: 'store' }, options: mapOptions })
     .until(({ complete }) => complete, timeout)
-  expect(nodes.map(({ cause }) => cause?.title)).toContain(title)
+  expect(groups.flatMap(({ nodes }) => nodes).map(({ cause }) => cause?.title)).toContain(title)
   for (const command of [['problems'], ['tree', 'ingress/site']]) {
     const args = [...command, '-n', 'store', '--kubeconfig', cluster.kubeconfig]
     expect((await runCli(args, { home: cluster.dir })).stdout).toContain(title)
