@@ -206,8 +206,8 @@ function CellWords({ cell: { state, facts, differences } }: { readonly cell: Fle
     case 'same':
       return (
         <span className={styles.state}>
-          <MeaningMark meaning="good" />
-          same
+          <MeaningMark meaning={cell.hasParameters ? 'unknown' : 'good'} />
+          {cell.hasParameters ? 'parameters not compared' : 'same'}
         </span>
       )
     default:

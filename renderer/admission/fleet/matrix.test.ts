@@ -155,3 +155,13 @@ it('compares engine policies, and does not report unreadable ones as missing', (
     ['notInDump'],
   ])
 })
+
+it('marks a policy whose parameters are not compared', () => {
+  const plain = policy({ name: 'a' })
+  const withParameter = {
+    ...policy({ name: 'b' }),
+    spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
+  }
+  const rows = fleetMatrix(['one', 'two'].map(context => member(context, [plain, withParameter])))
+  expect(rows.map(({ cells }) => cells[1]?.hasParameters)).toEqual([false, true])
+})

@@ -34,6 +34,7 @@ export const rowKinds: readonly RowKind[] = [
 interface Standing {
   readonly ref: ObjectRef
   readonly related?: FleetCell['related']
+  readonly hasParameters?: boolean
   /** Values that are told in words of their own. */
   readonly facts: Readonly<Record<string, string>>
   /** Everything else by what it is called, as text that is only compared. */
@@ -49,6 +50,8 @@ export interface FleetCell {
   readonly ref: ObjectRef | null
   /** The policy's bindings, constraints and exceptions. Undefined if they could not all be listed. */
   readonly related?: readonly ObjectRef[] | undefined
+  /** The content of parameters is not compared, so an equal policy can still decide differently. */
+  readonly hasParameters?: boolean | undefined
   /** What it is here, e.g. `Fail`, `Deny`. */
   readonly facts: readonly string[]
   /** How it differs from the reference, e.g. `Ignore here, Fail there`. */
@@ -144,7 +147,15 @@ function rowOf(
     const differences = context === reference || origin === undefined ? [] : differencesOf(own, origin)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
     const facts = Object.values(own.facts).filter(fact => fact !== '')
-    return { context, state, ref: own.ref, related: own.related, facts, differences }
+    return {
+      context,
+      state,
+      ref: own.ref,
+      related: own.related,
+      hasParameters: own.hasParameters,
+      facts,
+      differences,
+    }
   })
   const isUneven = cells.some(({ state }) => state === 'absent' || state === 'different')
   return { id, kind, name, configuration, cells, isUneven }
@@ -211,6 +222,7 @@ function standingOfPolicy(
   return {
     ref,
     related: isUnreadable ? undefined : own.map(binding => binding.ref),
+    hasParameters: Boolean(policy.paramKind),
     facts: {
       failure: policy.failurePolicy.value,
       bound: isUnreadable ? 'bindings unknown' : own.length === 0 ? 'not bound' : '',
