@@ -60,7 +60,7 @@ const serverTitle = 'Server'
 
 /** Discovery and health are of the server; what is of a version, of that. */
 function titleOf({ group, version, resource }: ApiOperationSummary): { title: string; detail: string } {
-  if (version === '' || resource === '') return { title: serverTitle, detail: 'health, versions, discovery' }
+  if (version === '' || resource === '') return { title: serverTitle, detail: 'health, discovery' }
   return { title: group === '' ? `core/${version}` : `${group}/${version}`, detail: '' }
 }
 

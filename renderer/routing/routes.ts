@@ -81,10 +81,7 @@ export type AccessPlace = Readonly<Record<(typeof accessFields)[number], string>
 const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
 export type NetworkPlace = Readonly<Record<(typeof networkFields)[number], string>>
 
-/**
- * The routes that other folders link to through `addressOf`. Any other view declares its route in
- * the view registry (`renderer/shell/views.tsx`).
- */
+/** The routes of all views. `renderer/shell/views.tsx` gives each one its component. */
 export const routes = {
   contexts,
   settings,

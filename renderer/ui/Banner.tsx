@@ -16,7 +16,7 @@ export function Banner({ meaning, children, actions }: BannerProps) {
     <div className={`${styles.banner} ${styles[meaning]}`} role="status">
       <MeaningMark meaning={meaning} />
       <div className={styles.text}>{visibleNode(children)}</div>
-      {actions}
+      {actions ? <div className="wrapping-row">{actions}</div> : null}
     </div>
   )
 }

@@ -60,9 +60,11 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
           </span>
         )}
         <span className="spacer" />
-        <Actions />
-        <AccessButton />
-        <CopyMenu />
+        <div className="wrapping-row">
+          <Actions />
+          <AccessButton />
+          <CopyMenu />
+        </div>
       </div>
     </header>
   )

@@ -1,0 +1,216 @@
+/** Set LAYOUT_SHOTS to a folder to save every screen in both themes. */
+import { readFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { routes } from '../../../renderer/routing/routes.ts'
+import { pathOf } from '../../support/platform/api.ts'
+import { admission, object, rule } from '../../support/platform/objects.ts'
+import { layoutFaults } from '../layoutFaults.ts'
+import { goTo, runCommand, sidebar } from '../navigation.ts'
+import { expect, test } from '../platform.ts'
+
+const sizes = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 620 },
+  { width: 1024, height: 700 },
+] as const
+const longName = 'payments-reconciliation-worker-settings-us-east-1-5f7d8c9b6d'
+const terminating = object(
+  'v1',
+  'ConfigMap',
+  `default/${longName}`,
+  {},
+  { finalizers: ['example.com/cleanup'] },
+)
+/** Services that select nothing, so that Overview has problems. */
+const broken = [longName, 'legacy'].map(name =>
+  object('v1', 'Service', `default/${name}`, { spec: { selector: { app: name }, ports: [{ port: 80 }] } }),
+)
+/** An audit-only policy, so that Violations has rows. */
+const audited = [
+  object(admission, 'ValidatingAdmissionPolicy', longName, {
+    spec: {
+      matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
+      validations: [{ expression: 'object.spec.replicas > 1' }],
+    },
+  }),
+  object(admission, 'ValidatingAdmissionPolicyBinding', longName, {
+    spec: { policyName: longName, validationActions: ['Audit'] },
+  }),
+]
+
+/** What follows a route's path. A route that is not listed is visited without parameters. */
+const parameters: Readonly<Record<string, readonly string[]>> = {
+  // A redirect, and a second address of Trace.
+  start: [],
+  pipeline: [],
+  map: ['?namespace=', '?namespace=boutique'],
+  helm: ['', '?namespace=shop&name=checkout'],
+  network: ['?from=tenant/Deployment/api&to=boutique/Deployment/frontend'],
+  whatif: ['?op=update&kind=apps/v1/deployments&ns=tenant&name=api&object=stored'],
+  logs: ['?kind=apps/v1/deployments&ns=boutique&name=frontend'],
+  compare: ['?before=apps|v1|deployments|boutique|frontend&after=apps|v1|deployments|tenant|api'],
+  list: ['/core/v1/pods'],
+  object: [
+    '/apps/v1/deployments/boutique/frontend',
+    `/core/v1/configmaps/default/${longName}`,
+    '/core/v1/namespaces/_/tenant',
+    '/admissionregistration.k8s.io/v1/validatingadmissionpolicies/_/replica-limit',
+    '/apiextensions.k8s.io/v1/customresourcedefinitions/_/constrainttemplates.templates.gatekeeper.sh',
+  ],
+}
+
+const viewOf = (page: Page) => page.locator('[data-view-active]')
+const nextFrame = (page: Page) =>
+  page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))))
+
+/** Waits until the view and its tab have content that has stopped changing, and nothing says that it is loading. */
+async function untilLoaded(page: Page): Promise<string> {
+  let last = ''
+  await expect(async () => {
+    const before = last
+    last = await viewOf(page).evaluate((view: HTMLElement) => {
+      const parts = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
+      const isDrawing = view.textContent.includes('GraphOutline') && !view.querySelector('.react-flow__node')
+      const isBusy =
+        isDrawing || view.querySelector('[aria-busy=true]') || parts.some(part => part.textContent === '')
+      const progress = /(Load|Check|Comput|Compar|Audit|Evaluat|Prepar)ing\b.{0,60}…/i.exec(view.textContent)
+      return isBusy ? 'busy' : (progress?.[0] ?? `${view.querySelectorAll('*').length} elements`)
+    })
+    expect(last).toMatch(/^\d+ elements$/)
+    expect(last).toBe(before)
+  }, page.url()).toPass({ intervals: [60], timeout: 60_000 })
+  return last
+}
+
+async function checkScreen(page: Page, name: string, retries = 2): Promise<readonly string[]> {
+  const content = await untilLoaded(page)
+  await expect(viewOf(page).getByRole('heading', { name: /not found$/ })).toHaveCount(0)
+  const faults: string[] = []
+  for (const size of sizes) {
+    await page.setViewportSize(size)
+    await nextFrame(page)
+    const label = `${name} at ${size.width}`
+    if ((await layoutFaults(page)).length > 0) {
+      // Measured layouts take a few frames to follow a resize.
+      await untilLoaded(page)
+      faults.push(...(await layoutFaults(page)).map(fault => `${label}: ${fault}`))
+    }
+    for (const colorScheme of process.env.LAYOUT_SHOTS ? (['dark', 'light'] as const) : []) {
+      await page.emulateMedia({ colorScheme })
+      await page.screenshot({
+        path: `${process.env.LAYOUT_SHOTS}/${label.replace(/\W+/g, '-')}-${colorScheme}.png`,
+      })
+    }
+  }
+  // Loading messages appear only after 200 ms, so content can still arrive during the checks.
+  const hasGrown = (await viewOf(page).locator('*').count()) > 1.2 * Number.parseInt(content, 10)
+  return hasGrown && retries > 0 ? checkScreen(page, name, retries - 1) : faults
+}
+
+/** Checks the current screen, and each of its tabs that is not in `seen`. */
+async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<readonly string[]> {
+  const faults = [...(await checkScreen(page, name))]
+  const tabs = viewOf(page).locator('[role=tab], nav[aria-label=Settings] a')
+  for (;;) {
+    const all = await tabs.evaluateAll(found =>
+      found.map(tab => ({
+        id: tab.dataset.key ?? tab.textContent ?? '',
+        isOpen: tab.matches('[aria-selected=true], [aria-current]'),
+      })),
+    )
+    for (const { id, isOpen } of all) if (isOpen) seen.add(id)
+    // Nested tabs come last, and are gone once their parent closes.
+    const next = all.findLast(({ id }) => !seen.has(id))
+    if (next === undefined) return faults
+    seen.add(next.id)
+    await tabs.nth(all.indexOf(next)).dispatchEvent('click')
+    faults.push(...(await checkScreen(page, `${name} ${next.id}`)))
+  }
+}
+
+test.describe('on a cluster with problems', () => {
+  test.beforeAll(async ({ platform: { api } }) => {
+    for (const each of [terminating, ...broken, ...audited]) await api.create(each)
+    await api.send('DELETE', pathOf(terminating))
+  })
+  test.afterAll(async ({ platform: { api } }) => {
+    await api.send('PATCH', pathOf(terminating), [{ op: 'remove', path: '/metadata/finalizers' }])
+    for (const each of [...broken, ...audited]) await api.send('DELETE', pathOf(each))
+  })
+
+  test('every view fits three window sizes', async ({ page, openOverview }) => {
+    await openOverview()
+    const context = new URL(page.url()).hash.replace(/overview$/, '')
+    const faults: string[] = []
+    for (const [id, route] of Object.entries(routes)) {
+      const seen = new Set<string>()
+      const prefix = route.parse([route.path], new URLSearchParams()) === null ? context : '#/'
+      for (const [index, rest] of (parameters[id] ?? ['']).entries()) {
+        const [path = '', query] = (prefix + route.path + rest).split('?')
+        expect(
+          route.parse(path.split('/').slice(1), new URLSearchParams(query)),
+          `${id} needs parameters`,
+        ).not.toBeNull()
+        if (id === 'edit') await runCommand(page, 'New object')
+        else await page.evaluate(hash => location.assign(hash), prefix + route.path + rest)
+        await expect(page).toHaveURL(url => url.hash.startsWith(path))
+        if (id === 'audit') {
+          await viewOf(page).getByRole('button', { name: 'Run audit' }).click()
+          await viewOf(page).getByRole('grid').first().waitFor()
+        }
+        faults.push(...(await checkTabs(page, `${id} ${index + 1}`, seen)))
+      }
+    }
+    expect.soft(faults).toEqual([])
+
+    await page.setViewportSize(sizes[2])
+    await test.step('Events shows the object and the message', async () => {
+      await goTo(page, 'events')
+      for (const name of [/^Name\b/, /^Message/])
+        await expect(page.getByRole('columnheader', { name })).toBeInViewport({ ratio: 0.95 })
+    })
+    await test.step('the keys move through problems after choosing Overview in the palette', async () => {
+      await sidebar(page).getByRole('link', { name: 'Overview' }).click()
+      await untilLoaded(page)
+      await runCommand(page, 'Overview')
+      await expect(page.locator('[data-view-active]:focus-within')).toHaveCount(1)
+      for (const [key, row] of [
+        ['j', 0],
+        ['ArrowDown', 1],
+        ['k', 0],
+      ] as const) {
+        await page.keyboard.press(key)
+        await expect(page.getByRole('list', { name: 'Problems' }).getByRole('button').nth(row)).toBeFocused()
+      }
+    })
+    await test.step('the sidebar shows long kinds in full', async () => {
+      await sidebar(page).getByRole('textbox').fill('ValidatingAdmissionPolicy')
+      const name = sidebar(page).getByText('ValidatingAdmissionPolicyBindings')
+      expect(await name.evaluate(text => text.scrollWidth - text.clientWidth)).toBe(0)
+    })
+  })
+})
+
+test('every registered view is in the route table', async () => {
+  expect(await readFile('renderer/shell/views.tsx', 'utf8')).not.toMatch(/registerView\((?!\s*routes\.)/)
+})
+
+test('the checker detects each kind of fault', async ({ page }) => {
+  const wide = '<p style="width: 3000px">Wide</p>'
+  for (const [html, fault] of [
+    ['<button>One</button><button style="margin-left: -9px">Two</button>', '"One" overlaps "Two"'],
+    [
+      '<a href="#" style="display: inline-block; width: 9px">Title</a><button>Close</button>',
+      '"Title" overlaps "Close"',
+    ],
+    [wide, 'scrolls sideways'],
+    [`<div style="overflow: auto">${wide}</div>`, 'scrolls sideways'],
+    [`<div data-view-active style="overflow: hidden">${wide}</div>`, 'scrolls sideways'],
+    ...['\u001b', '\u202e', '\u23ce', '\u240a', '⟨U+0007⟩'].map(
+      text => [`Terminating.${text}`, 'stray character'] as const,
+    ),
+  ] as const) {
+    await page.setContent(`<!doctype html>${html}`)
+    expect(await layoutFaults(page), html).toEqual([expect.stringContaining(fault)])
+  }
+})
