@@ -10,7 +10,7 @@ import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
 import styles from './object/Object.module.css'
 
 const query = { start: 0, count: 200 }
-const maxUnfolded = 3
+const maxUnfolded = 2
 
 /** Why the list may be incomplete. */
 function notesOf({ rows, gaps, total }: ViolationsView): readonly string[] {
@@ -52,9 +52,9 @@ export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNo
   const address = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
   return (
     <Section title="Admission" actions={<a href={address}>All violations</a>}>
-      {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
       {known.length > 0 && <div>{known.slice(0, maxUnfolded).map(line)}</div>}
       {fold(counted(known.length - maxUnfolded, 'more result'), known.slice(maxUnfolded))}
+      {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
       {fold(`${counted(unknown.length, 'rule')} not evaluated`, unknown)}
       {view &&
         notesOf(view).map(note => (

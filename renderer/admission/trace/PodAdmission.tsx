@@ -1,9 +1,10 @@
 import { type ReactNode, useState } from 'react'
-import type { TraceStep } from '../../../shared/admission/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
+import { originType, type TraceStep } from '../../../shared/admission/index.ts'
+import { textAt, visibleText } from '../../../shared/kube/index.ts'
 import { useStream } from '../../live/index.ts'
-import { Button, Chip, DefinitionList } from '../../ui/index.ts'
+import { Button, Chip } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
+import { namespaceRef } from '../parts/namespaceRef.ts'
 import type { AdmissionTabProps } from './AdmissionTab.tsx'
 import { outcomeLabel, severityOf, stateMeanings, stepState, stepTitle } from './steps.ts'
 import { stepAddress } from './stepTarget.ts'
@@ -16,6 +17,7 @@ const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhoo
 export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNode {
   const question = { ...request, ...objectRef, object: { type: 'stored' } } as const
   const { value, error } = useStream('admission.trace', { context, question, isPodOnly: true })
+  const namespace = useStream('objects.watch', { context, ref: namespaceRef(objectRef.namespace) }).value
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
@@ -26,15 +28,16 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   // An engine's unreadable policies are not a gap. They only make its webhook unknown.
   const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
   const links = { context, discovery: null, namespace: objectRef.namespace }
-  const list = (all: readonly TraceStep[]): ReactNode => (
-    <span className={styles.links}>
+  const list = (label: string, all: readonly TraceStep[]): ReactNode => (
+    <div className={styles.links}>
+      <span className={styles.caption}>{label}</span>
       {all.length === 0 && (isComplete ? 'None' : 'Unknown')}
       {all
         .toSorted((a, b) => severityOf(b) - severityOf(a))
         .slice(0, isExpanded ? undefined : maxUnfolded)
         .map(step => (
           <span key={stepIdentity(step)} title={visibleText(step.reason)}>
-            <a href={stepAddress(step, links)}>{visibleText(stepTitle(step))}</a>{' '}
+            <a href={stepAddress(step, links)}>{visibleText(titleOf(step, namespace?.object))}</a>{' '}
             {severityOf(step) >= 0 && (
               <Chip meaning={stateMeanings[stepState(step)] ?? undefined}>{outcomeLabel(step)}</Chip>
             )}
@@ -45,12 +48,21 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
           {isExpanded ? 'Show fewer' : `Show all ${all.length}`}
         </Button>
       )}
-    </span>
+    </div>
   )
-  const items = [
-    { term: 'Pod policies', description: list([...podSecurity, ...policies, ...rules]) },
-    { term: 'Pod webhooks', description: list(webhooks) },
-    ...gaps.slice(0, 1).map(({ message }) => ({ term: 'Incomplete', description: visibleText(message) })),
-  ]
-  return <DefinitionList items={items} />
+  return (
+    <div className={styles.text}>
+      {list('Pod policies', [...podSecurity, ...policies, ...rules])}
+      {list('Pod webhooks', webhooks)}
+      {gaps[0] && <p className={styles.caption}>{visibleText(`Incomplete: ${gaps[0].message}`)}</p>}
+    </div>
+  )
+}
+
+function titleOf(step: TraceStep, namespace: unknown): string {
+  if (step.origin?.constraint) return `${stepTitle(step)} (${originType(step.origin)})`
+  if (step.kind !== 'PodSecurity') return stepTitle(step)
+  const level = textAt(namespace, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce')
+  const isKnown = namespace && step.outcome !== 'unknown'
+  return isKnown ? `Pod Security (enforce: ${level || 'cluster default'})` : 'Pod Security'
 }

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { stringify } from 'yaml'
+import { retry } from '../../support/platform/api.ts'
 import { admission, object, rule } from '../../support/platform/objects.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
@@ -67,7 +68,7 @@ test('policy jobs and views', async ({ page, openOverview }) => {
     const section = page.getByRole('region', { name: 'Admission' })
     await expect(section.getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeVisible()
     await expect(section).not.toContainText(/inject\.example\.com|replica-limit/)
-    await section.getByRole('link', { name: 'pods', exact: true }).click()
+    await section.getByRole('link', { name: 'pods (Gatekeeper constraint)' }).click()
     await expect(grid.getByRole('row', { name: /^pods \(nohostipc\)/ })).toBeVisible()
     await expect(details).toContainText('hostIPC is not allowed.')
   })
@@ -97,10 +98,7 @@ test('policy jobs and views', async ({ page, openOverview }) => {
     await openInSidebar(page, 'Policies')
     const changes = button('Edit').or(button('Create policy'))
     await expect(changes).toHaveCount(2)
-    await page
-      .getByRole('banner')
-      .getByRole('button', { name: /platform-prod-us-east-1/ })
-      .click()
+    await page.getByRole('banner').getByRole('button', { name: 'Context menu' }).click()
     await page.getByRole('menuitem', { name: 'Make read-only' }).click()
     await expect(details).toBeVisible()
     await expect(changes).toHaveCount(0)
@@ -126,5 +124,43 @@ test('a user who can only read policies is offered no changes', async ({
     await expect(page.getByRole('button', { name: /^(Edit|Create policy)$/ })).toHaveCount(0)
   } finally {
     await kubectl('delete clusterrole,clusterrolebinding policy-reader')
+  }
+})
+
+test('folds the Kyverno pattern rules of a Deployment into one line', async ({
+  page,
+  openOverview,
+  platform,
+}) => {
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const crd = object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'clusterpolicies.kyverno.io', {
+    spec: {
+      group: 'kyverno.io',
+      scope: 'Cluster',
+      names: { plural: 'clusterpolicies', kind: 'ClusterPolicy' },
+      versions: [{ name: 'v1', served: true, storage: true, schema }],
+    },
+  })
+  const rules = ['team', 'owner', 'tier'].map(name => ({
+    name,
+    match: { any: [{ resources: { kinds: ['Pod'] } }] },
+    validate: { pattern: { metadata: { labels: { [name]: '?*' } } } },
+  }))
+  await platform.api.create(crd)
+  try {
+    await retry(() =>
+      platform.api.create(object('kyverno.io/v1', 'ClusterPolicy', 'labels', { spec: { rules } })),
+    )
+    await openOverview()
+    await goTo(page, 'audit')
+    await page.getByRole('button', { name: 'Run audit' }).click()
+    await goTo(page, 'o/apps/v1/deployments/tenant/api/summary')
+    const section = page.getByRole('region', { name: 'Admission' })
+    await expect(section).toContainText('not evaluated')
+    await expect(section.getByRole('link', { name: /^labels/ })).toHaveCount(0)
+    await section.getByText('3 rules not evaluated').click()
+    await expect(section.getByRole('link', { name: /^labels/ })).toHaveCount(3)
+  } finally {
+    await platform.cluster.kubectl(['delete', 'crd', crd.metadata.name])
   }
 })
