@@ -217,11 +217,11 @@ function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
   }
 }
 
-/** Stops panning at the edges of the graph, with room to scroll past the zoom buttons. */
+/** Stops panning at the edges of the graph. */
 function useExtent(layout: Scene['layout'] | undefined, size: Size): CoordinateExtent {
   const { width = 0, height = 0, zoom = 1 } = layout ?? {}
   const right = Math.max(width, size.width / zoom)
-  const bottom = Math.max(height + 40, size.height / zoom)
+  const bottom = Math.max(height, size.height / zoom)
   return useMemo(
     () => [
       [0, 0],

@@ -38,7 +38,7 @@ interface GraphViewProps extends GraphProps {
   readonly details: ReactNode
   /** Receives the keys that the graph and the outline do not use. */
   readonly onKeyDown?: (event: KeyboardEvent) => void
-  /** For a small graph inside a page: an Outline button over the canvas replaces the toolbar. */
+  /** For a small graph inside a page: an Outline button beside the canvas replaces the toolbar. */
   readonly isCompact?: boolean
   readonly ref?: Ref<GraphViewHandle>
 }

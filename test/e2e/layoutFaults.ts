@@ -51,7 +51,7 @@ function overlaps(): string[] {
     'a[href], button, input, select, textarea, summary, [role=button], [role=tab], [role=checkbox], [role=radio], [role=switch], [role=option]'
   const controls = [...document.querySelectorAll(selector)]
     .filter(each => each.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
-    .map(element => ({ element, canvas: element.closest('.react-flow'), boxes: boxesOf(element) }))
+    .map(element => ({ element, boxes: boxesOf(element) }))
     .filter(({ boxes }) => boxes.length > 0)
   const nameOf = (each: Element) => (each.ariaLabel || each.textContent || each.localName).slice(0, 50)
   return controls.flatMap((a, index) =>
@@ -60,8 +60,6 @@ function overlaps(): string[] {
       .filter(
         b =>
           !a.element.contains(b.element) &&
-          // A graph pans under its floating buttons.
-          a.canvas === b.canvas &&
           a.boxes.some(box => b.boxes.some(other => hasArea(intersect(box, other)))),
       )
       .map(b => `"${nameOf(a.element)}" overlaps "${nameOf(b.element)}"`),

@@ -166,7 +166,7 @@ function Cell({ cell, isCursor, isChosen, onChoose }: CellProps) {
   )
 }
 
-function CellWords({ cell: { state, facts, differences } }: { readonly cell: FleetCell }) {
+function CellWords({ cell: { state, facts, differences, hasParameters } }: { readonly cell: FleetCell }) {
   switch (state) {
     case 'reading':
       return (
@@ -206,8 +206,8 @@ function CellWords({ cell: { state, facts, differences } }: { readonly cell: Fle
     case 'same':
       return (
         <span className={styles.state}>
-          <MeaningMark meaning={cell.hasParameters ? 'unknown' : 'good'} />
-          {cell.hasParameters ? 'parameters not compared' : 'same'}
+          <MeaningMark meaning={hasParameters ? 'unknown' : 'good'} />
+          {hasParameters ? 'parameters not compared' : 'same'}
         </span>
       )
     default:
