@@ -54,6 +54,19 @@ describe('workload cards', () => {
     ])
   })
 
+  it('show a NetworkPolicy once if it cuts off an Ingress', async () => {
+    const backend = { service: { name: 'web', port: { number: 80 } } }
+    const context = await open([
+      ...deployment('web', [running]),
+      ...[service('web', 'web', { ports: [{ port: 80 }] }), policy('web')],
+      object('Ingress/site', { spec: { defaultBackend: backend } }),
+    ])
+    expect(edges(await namespaceMap(context))).toEqual([
+      'Ingress/site blocked by NetworkPolicy/web',
+      'Ingress/site routes to Deployment/web',
+    ])
+  })
+
   it('keep the TLS Secret of an Ingress, even if a workload reads it', async () => {
     const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'tls' } }] }] })
     const ingress = object('Ingress/site', { spec: { tls: [{ secretName: 'tls' }] } })

@@ -16,6 +16,9 @@ interface FoldOptions {
 /** The parts of each workload, by the workload's ID. Workloads can share a part. */
 type Parts = ReadonlyMap<string, ReadonlySet<MapNode>>
 
+/** An object that blocks a request has a separate node, which shows that effect. */
+export const blockerId = (objectId: string): string => `${objectId}!`
+
 /** A part stays visible if its card is expanded, or if it explains a problem or matches the search. */
 export function foldIntoCards(picture: Picture, options: FoldOptions): Picture {
   const byId = new Map(picture.nodes.map(node => [node.id, node]))
@@ -26,7 +29,7 @@ export function foldIntoCards(picture: Picture, options: FoldOptions): Picture {
   const responsible = new Set(picture.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
   const usedElsewhere = partsUsedElsewhere(picture.edges, cardsOf, options.workloads)
   const isFolded = (node: MapNode): boolean =>
-    !responsible.has(node.id) &&
+    (!responsible.has(node.id) || byId.has(blockerId(node.id))) &&
     !usedElsewhere.has(node.id) &&
     (options.superseded.has(node.id) || !showsProblem(node)) &&
     cardsOf

@@ -4,6 +4,7 @@ import type { Cause, Effect, Failure, Health, LinkedObject, Relation } from '../
 import { printLabelSelector } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { Canvas } from './canvas.ts'
+import { blockerId } from './cards.ts'
 import { idOfObject, missingTarget, unlinked } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
@@ -317,7 +318,7 @@ export class Drawing {
 
   #addFailing(object: LinkedObject, health: Health, cause: Cause | null): string {
     const { kind, name: title, ref } = object
-    const id = `${idOfObject(object)}!`
+    const id = blockerId(idOfObject(object))
     const type = ref === null && kind !== 'HelmRelease' ? 'unknown' : 'object'
     this.canvas.add({ id, type, kind, title, object, health, cause, isMatch: this.#isMatch(title) })
     return id

@@ -76,3 +76,9 @@ test('faults are forgotten after 30 s although the clock was set back', () => {
   fail(corePath)
   expect(trouble.present?.since).toBe(clock.date)
 })
+
+test('does not blame the API server for an unreachable kubelet', () => {
+  const { shown, fail } = scene()
+  fail('/api/v1/namespaces/shop/pods/web/log', 10)
+  expect(shown).toEqual([])
+})

@@ -41,6 +41,8 @@ export class Trouble {
   answered(error: AppErrorBody, path: string): void {
     // These concern one kind, whose list reports the error.
     if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
+    // These are forwarded to one kubelet or Service.
+    if (/\/(pods|nodes|services)\/[^/]+\/(log|proxy)\b/.test(path)) return
     // A budget refuses an eviction with 429 too, which says nothing of the server.
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return

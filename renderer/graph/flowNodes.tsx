@@ -118,6 +118,17 @@ export function edgeLabels(edges: readonly DrawnEdge[]): ReturnType<typeof label
   return edges.flatMap(({ showsLabel, label, route }) => (showsLabel ? labelLines(label, route.label) : []))
 }
 
+/** A long name is shortened in the middle, because similar names usually differ at the end. */
+function Title({ text }: { readonly text: string }): ReactNode {
+  const [, start = text, end] = /^(.{10,})(.{10})$/su.exec(text) ?? []
+  return (
+    <span className={styles.title}>
+      <span className={styles.text}>{start}</span>
+      {end}
+    </span>
+  )
+}
+
 function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
   const label = nodeLabel(node)
   const isExpanded = expansionOf(node)
@@ -145,7 +156,7 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
           </span>
         )}
       </span>
-      <span className={styles.title}>{node.title}</span>
+      <Title text={node.title} />
       <span className={styles.line}>
         <Status status={node.status} />
         {node.below?.meaning && (
@@ -184,7 +195,7 @@ function Group({
             <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
           </span>
           <span className={styles.line}>
-            <span className={styles.title}>{header.title}</span>
+            <Title text={header.title} />
             <span className={styles.source}>{header.caption}</span>
           </span>
           <span className={styles.line}>

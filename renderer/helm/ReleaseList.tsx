@@ -6,7 +6,7 @@ import { useStream } from '../live/index.ts'
 import { Pending } from '../parts/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import { column, filteredRows, focusRows, type LocalRow, LocalTable } from '../table/index.ts'
-import { Banner, Button, EmptyState, FilterField } from '../ui/index.ts'
+import { Banner, Button, EmptyState, FilterField, useIsWider } from '../ui/index.ts'
 import styles from './Helm.module.css'
 import { gapText, StaleBanner, statusText } from './parts.tsx'
 
@@ -20,6 +20,9 @@ const columns = [
   column('Updated', 'date'),
   column('Message'),
 ]
+/** A narrow window leaves the room to the message. The release's page has the other fields. */
+const narrowed = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
+const narrowColumns = narrowed(columns)
 const byName = { column: 'Name', descending: false }
 
 function rowOf(release: HelmRevision): LocalRow {
@@ -52,7 +55,11 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
   const { value, error } = useStream('helm.releases', { context })
   const [filter, setFilter] = useState('')
   const all = useMemo(() => value?.revisions.map(rowOf) ?? [], [value])
-  const rows = useMemo(() => filteredRows(all, filter), [all, filter])
+  const isWide = useIsWider(1200)
+  const rows = useMemo(
+    () => filteredRows(all, filter).map(row => (isWide ? row : { ...row, cells: narrowed(row.cells) })),
+    [all, filter, isWide],
+  )
   if (value === null || (value.isLoading && all.length === 0))
     return <Pending what="Helm releases" error={error} />
   const total = counted(all.length, 'release')
@@ -83,7 +90,7 @@ export function ReleaseList({ context }: { readonly context: ContextId }): React
         <LocalTable
           label="Helm releases"
           context={context}
-          columns={columns}
+          columns={isWide ? columns : narrowColumns}
           rows={rows}
           firstSort={byName}
           onOpen={({ namespace, name }) => navigate(addressOf.helm(context, namespace, name))}

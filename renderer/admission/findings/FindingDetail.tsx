@@ -83,11 +83,6 @@ export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
           <code className={styles.mono}>{id}</code>
           {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
         </p>
-        {text !== null && text.fix !== fix.words && (
-          <p className={styles.sentence}>
-            General fix: <CodeText>{text.fix}</CodeText>
-          </p>
-        )}
       </Section>
     </article>
   )

@@ -52,7 +52,8 @@ export interface Layout extends Size {
 /** Nodes in a frame have a fourth line, and are as wide as fills the viewport with whole columns. */
 export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
-  if (!hasHeader) return compact
+  // Four columns fit the smallest window.
+  if (!hasHeader) return viewportWidth < 820 ? { ...compact, width: 158 } : compact
   const room = viewportWidth - 4 * padding + gap.x
   const columns = Math.max(2, Math.floor(room / (compact.width + gap.x)))
   return { width: Math.max(compact.width, Math.floor(room / columns) - gap.x), height: 80 }

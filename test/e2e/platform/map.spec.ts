@@ -40,7 +40,7 @@ test('job 3: all resources of Online Boutique are three actions from Overview', 
     await openInSidebar(page, 'Map')
     await expectMapPainted(page)
     const groups = item(page, /\d+ objects?$/)
-    const titles = (await groups.allInnerTexts()).map(text => text.split('\n')[0])
+    const titles = await groups.locator('[class*=title]').allTextContents()
     expect(titles).toEqual([...new Set(titles)])
     expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
     expect(titles.join()).not.toMatch(/\b(k8s|main)\b/)
