@@ -50,6 +50,10 @@ const denyAll = policy({}, 'store/default-deny')
 const allow = (port: number | string, from: object[] = fromEdge) =>
   policy({ ingress: [{ from, ports: [{ port }] }] })
 const neighborsOnly = allow(8080, [{ podSelector: {} }])
+const withIpBlock = (cidr: string, podIP: string) => [
+  allow(8080, [{ ipBlock: { cidr } }]),
+  { ...pod('edge/proxy', controllerLabels), status: { phase: 'Running', podIP } },
+]
 const cloudIngress = ingress('site', 'alb')
 const admin = (action: string) =>
   object('policy.networking.k8s.io/v1alpha1', 'AdminNetworkPolicy/guard', {
@@ -91,6 +95,7 @@ it.concurrent.each([
     /^NetworkPolicy out.*egress rules/,
   ],
   ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
+  ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],
   ['an admin policy', [admin('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
   ['a Gateway', route(gatewayLabels), /HTTPRoute api/],
   ['Envoy Gateway', route(envoyLabels), /HTTPRoute api/],
@@ -105,7 +110,8 @@ it.concurrent.each([
   ['a rule for the target port', [denyAll, allow(8080)]],
   ['a rule for the named port', [allow('http')]],
   ['a mesh tunnel', [allow(15_008)]],
-  ['an ipBlock', [allow(8080, [{ ipBlock: { cidr: '203.0.113.0/24' } }])]],
+  ['a private ipBlock', withIpBlock('192.168.0.0/24', '10.1.0.7')],
+  ['an ipBlock and a public Pod address', withIpBlock('203.0.113.0/24', '198.51.100.7')],
   ['an unknown controller and any allowed source', [cloudIngress, neighborsOnly]],
   ['a controller on the host network', [denyAll, pod('edge/proxy', controllerLabels, { hostNetwork: true })]],
   ['a backend on the host network', [denyAll, pod('store/web', { app: 'web' }, { hostNetwork: true })]],

@@ -1,6 +1,6 @@
 import { type KindName, routeBackends, routeKinds } from '../../shared/kinds/index.ts'
 import { at, fieldsOf, type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
-import { isNetworkPolicy } from '../../shared/network/index.ts'
+import { isNetworkPolicy, overlaps, parseBlock, privateAddresses } from '../../shared/network/index.ts'
 
 export function isRoute({ group, kind }: KindName): boolean {
   return routeKinds.some(each => each.kind === kind && each.group === group)
@@ -11,7 +11,9 @@ export function networkSpecOf(kind: KindName, object: KubeObject): unknown {
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
     const all = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
-    return { hostNetwork, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
+    // Not the address itself, so that replicas have equal fields.
+    const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
+    return { hostNetwork, isPrivate, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
   }
   if (kind.kind === 'Service') return { type, selector, ports }
   if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null

@@ -17,6 +17,7 @@ import {
   isUnevaluatedKind,
   NetworkModel,
   policyKinds,
+  privateIpv4OrIpv6,
   refId,
   refOf,
   workloadFacts,
@@ -157,10 +158,12 @@ function evaluate(
   proxies: readonly Fact[],
 ): Explanation | null {
   const idOf = (fact: Fact): string => refId(refOf(objectOf(fact)))
-  // Address translation can make any ipBlock apply, so a Pod may have any address.
-  const workloads = [...proxies, ...pods]
-    .map(pod => workloadFacts(objectOf(pod)))
-    .map(each => ({ ...each, pod: { ...each.pod, addresses: anyAddress } }))
+  // Address translation can give a Pod the address of its node, and a second address can be any IPv6 one.
+  const workloads = [...proxies, ...pods].map(fact => {
+    const workload = workloadFacts(objectOf(fact))
+    const addresses = at(fact.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
+    return { ...workload, pod: { ...workload.pod, addresses } }
+  })
   const model = new NetworkModel({ objects: objects.map(objectOf), workloads })
   const proxyIds = new Set(proxies.map(idOf))
   const sources = model.workloads.filter(({ ref }) => proxyIds.has(refId(ref)))

@@ -61,7 +61,14 @@ export function createOperations(sources: OperationsSources): {
   return {
     handlers: {
       'operations.plan': async ({ context, targets, operation }, signal) =>
-        sources.writes.plan(context, await requestOf(context, targets, operation, signal), signal),
+        sources.writes.plan(
+          context,
+          {
+            ...(await requestOf(context, targets, operation, signal)),
+            previewsPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
+          },
+          signal,
+        ),
       'operations.denial': async ({ context, type, targets }, signal) =>
         denialOf(sources.contexts.get(context), type, targets, signal),
       'operations.revisions': async ({ context, ref }, signal) => {

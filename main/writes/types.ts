@@ -83,6 +83,8 @@ export interface PlannedRequest {
 }
 
 export interface PlanRequest {
+  /** Also predict the admission of the workloads' Pods. */
+  readonly previewsPods?: boolean
   readonly title: string
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]

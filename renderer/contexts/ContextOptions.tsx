@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { type ContextEntry, idsOfContext } from '../../shared/ipc/index.ts'
 import { matchesContextName, ownValue, visibleText } from '../../shared/kube/index.ts'
-import { useSession, useSettings, useStream } from '../live/index.ts'
+import { useContextList, useSession, useSettings, useStream } from '../live/index.ts'
 import { addressOf, defaultNamespacesOf } from '../routing/index.ts'
 import { Button, Checkbox, Dialog, Icon, MultiSelect, TextField } from '../ui/index.ts'
 import styles from './ContextOptions.module.css'
@@ -37,7 +37,13 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
 
 function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly alias: string }): ReactNode {
   const [draft, setDraft] = useState<string | null>(null)
+  const wanted = draft?.trim().toLowerCase()
+  const isTaken = useContextList()?.contexts.some(
+    ({ id, name, label, shortName }) =>
+      id !== entry.id && [name, label, shortName].some(each => each && each.toLowerCase() === wanted),
+  )
   const save = (): void => {
+    if (isTaken) return
     if (draft !== null) chooseAlias(entry.id, draft.trim())
     setDraft(null)
   }
@@ -45,6 +51,7 @@ function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly a
     <TextField
       label="Alias"
       description="Shown instead of the context name. The kubeconfig is not changed."
+      error={isTaken ? 'Another context has this name. Choose a different alias.' : undefined}
       value={draft ?? alias}
       onChange={text => setDraft(text.slice(0, 100))}
       onSubmit={save}

@@ -22,6 +22,7 @@ export const contextColumns: readonly ShownColumn[] = [
     description: 'Alias or short name of the context',
     widest: 74,
     isMarked: true,
+    keepsWidth: true,
   },
   ...cells.map(
     ([name, widest], index) =>

@@ -120,7 +120,7 @@ export function edgeLabels(edges: readonly DrawnEdge[]): ReturnType<typeof label
 
 /** A long name is shortened in the middle, because similar names usually differ at the end. */
 function Title({ text }: { readonly text: string }): ReactNode {
-  const [, start = text, end] = /^(.{10,})(.{10})$/su.exec(text) ?? []
+  const [, start = text, end] = /^(.{8,})(.{12})$/su.exec(text) ?? []
   return (
     <span className={styles.title}>
       <span className={styles.text}>{start}</span>

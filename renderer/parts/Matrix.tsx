@@ -21,7 +21,17 @@ import { stepTo } from './rowKeys.ts'
 const cellSize = 26
 const overscan = 2
 
-export type Mark = 'dot' | 'half' | 'triangle' | 'square' | 'diamond' | 'plus' | 'arrow' | 'ring' | 'dash'
+export type Mark =
+  | 'dot'
+  | 'half'
+  | 'triangle'
+  | 'square'
+  | 'diamond'
+  | 'plus'
+  | 'arrow'
+  | 'ring'
+  | 'dash'
+  | 'failure'
 
 export interface MatrixCell {
   readonly row: number

@@ -24,6 +24,8 @@ export type ShownColumn =
       readonly widest?: number
       /** A mark stands before each name. */
       readonly isMarked?: boolean
+      /** The column does not shrink to make room for others. */
+      readonly keepsWidth?: boolean
     }
   /** Figures that do not come with the rows. */
   | {

@@ -83,7 +83,8 @@ function narrowed(
 }
 
 function leastOf(column: ShownColumn, width: number, nameShare: number): number {
-  if (column.type === 'name') return Math.max(width * nameShare, Math.min(width, leastText))
+  if (column.type === 'name')
+    return column.keepsWidth ? width : Math.max(width * nameShare, Math.min(width, leastText))
   const isText =
     column.type === 'cell' && !column.isNumber && !column.showsHealth && !isStatusColumn(column.name)
   return isText ? Math.min(width, leastText) : width

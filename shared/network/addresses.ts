@@ -28,6 +28,8 @@ export const privateAddresses: Ranges = unionAll(
   ),
 )
 
+export const privateIpv4OrIpv6: Ranges = unionAll([privateAddresses, allIpv6])
+
 /** The fewest CIDR blocks that make up the set. */
 export function toCidrs(ranges: Ranges): readonly string[] {
   const cidrs: string[] = []

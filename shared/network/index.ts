@@ -1,5 +1,5 @@
 /** Reachability under NetworkPolicy and the admin policy kinds. docs/network.md describes the rules. */
-export { anyAddress, parseBlock } from './addresses.ts'
+export { anyAddress, parseBlock, privateAddresses, privateIpv4OrIpv6 } from './addresses.ts'
 export * from './checks.ts'
 export * from './connections.ts'
 export { findCutOff } from './cutOff.ts'
@@ -15,5 +15,6 @@ export {
 } from './model.ts'
 export { formatPorts, type Ports, parsePorts, portRange, toPorts } from './ports.ts'
 export * from './question.ts'
+export { overlaps } from './ranges.ts'
 export { type NetworkRef, refId, refOf } from './refs.ts'
 export { type WorkloadFacts, workloadFacts } from './workloads.ts'

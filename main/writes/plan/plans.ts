@@ -27,8 +27,6 @@ export interface KeptPlan {
 }
 
 export interface Wanted extends PlanRequest {
-  /** Also predict the admission of the workloads' Pods. */
-  readonly previewsPods?: boolean
   /** Those that follow from the answers of the server. */
   readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }

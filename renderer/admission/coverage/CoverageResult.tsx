@@ -5,6 +5,7 @@ import { type Mark, MarkLabel, ObjectLink } from '../../parts/index.ts'
 import styles from './Coverage.module.css'
 
 export const stateLabels: Readonly<Record<CoverageState, string>> = {
+  failing: 'Failing',
   enforced: 'Enforced',
   unknown: 'Unknown',
   warned: 'Warn only',
@@ -16,6 +17,7 @@ export const stateLabels: Readonly<Record<CoverageState, string>> = {
 }
 
 export const stateMarks: Readonly<Record<CoverageState, Mark>> = {
+  failing: 'failure',
   enforced: 'dot',
   unknown: 'diamond',
   warned: 'triangle',

@@ -13,16 +13,23 @@ import { matchingSteps, stepIdentity } from './verdict.ts'
 const maxUnfolded = 5
 const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
 
-/** The policies and webhooks that match a new Pod of a workload, according to the Pod's trace. */
+/** The policies and webhooks that match a workload and a new Pod of it, according to their traces. */
 export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNode {
   const question = { ...request, ...objectRef, object: { type: 'stored' } } as const
-  const { value, error } = useStream('admission.trace', { context, question, isPodOnly: true })
+  const workload = useStream('admission.trace', { context, question })
+  const own = workload.value?.state === 'traced' ? workload.value.trace : null
+  // The trace of a denied workload stops before its Pods.
+  const needsPod = own !== null && own.pods === undefined
+  const pod = useStream('admission.trace', needsPod ? { context, question, isPodOnly: true } : null)
+  const { value, error } = needsPod ? pod : workload
   const namespace = useStream('objects.watch', { context, ref: namespaceRef(objectRef.namespace) }).value
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
   if (failure || value?.state !== 'traced')
     return <p className={styles.caption}>{visibleText(failure?.message ?? 'Loading policies…')}</p>
-  const { steps, gaps } = value.trace
+  const { steps, gaps } = own?.pods ?? value.trace
+  const ownSteps = matchingSteps(own?.steps ?? [])
+  const ownPolicies = [...ownSteps.policies, ...ownSteps.rules]
   const { policies, rules, webhooks } = matchingSteps(steps)
   const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
   // An engine's unreadable policies are not a gap. They only make its webhook unknown.
@@ -52,8 +59,14 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   )
   return (
     <div className={styles.text}>
+      {ownPolicies.length > 0 && list('Workload policies', ownPolicies)}
       {list('Pod policies', [...podSecurity, ...policies, ...rules])}
       {list('Pod webhooks', webhooks)}
+      {[...webhooks, ...ownSteps.webhooks].some(step => stepState(step) === 'notReached') && (
+        <p className={styles.caption}>
+          A denial comes first, so the policies behind later webhooks are not listed.
+        </p>
+      )}
       {gaps[0] && <p className={styles.caption}>{visibleText(`Incomplete: ${gaps[0].message}`)}</p>}
     </div>
   )

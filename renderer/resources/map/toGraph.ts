@@ -1,5 +1,12 @@
 /** Converts a resource map to the graph component's model. */
-import type { MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '../../../shared/ipc/index.ts'
+import type {
+  MapEdge,
+  MapGroup,
+  MapNode,
+  MapOptions,
+  ResourceMap,
+  WorkloadCard,
+} from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { GraphGroup, GraphHeader, GraphNode } from '../../graph/index.ts'
 import { iconOf } from './icons.ts'
@@ -65,12 +72,22 @@ export function toGraph(
     })
 }
 
-/** Expanding one card must not pull in every card that shares its configuration. The details list all edges. */
+/** More routes than this to one Gateway, class or certificate would form a tall strip. */
+const maxEdgesToHub = 3
+
+/** Omits the edges to a shared object that would tie unrelated cards together. The details list all edges. */
 function drawnEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
+  if (!nodes.some(({ card }) => card)) return edges
   const byId = new Map(nodes.map(node => [node.id, node]))
-  const isExpanded = (id: string): boolean | undefined => byId.get(id)?.card?.isExpanded
-  const opened = new Set(edges.filter(({ from }) => isExpanded(from)).map(({ to }) => to))
-  return edges.filter(({ from, to }) => isExpanded(from) !== false || !opened.has(to) || byId.get(to)?.cause)
+  const isExpanded = ({ from }: MapEdge): boolean | undefined => byId.get(from)?.card?.isExpanded
+  return [...Map.groupBy(edges, ({ to }) => to)].flatMap(([to, incoming]) => {
+    if (byId.get(to)?.cause) return incoming
+    if (incoming.some(isExpanded)) return incoming.filter(edge => isExpanded(edge) !== false)
+    const isHub =
+      incoming.length > maxEdgesToHub &&
+      incoming.every(({ label }) => /^(attached to|uses class|uses TLS Secret)$/.test(label))
+    return isHub ? [] : incoming
+  })
 }
 
 /** Where a group comes from, such as `Helm release`. */

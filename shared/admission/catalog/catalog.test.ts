@@ -94,7 +94,7 @@ describe('native policies', () => {
   it.each([
     ['Allow', 'Fail', limits, ['exempt', 'exempt', 'warned']],
     ['Deny', 'Ignore', limits, ['exempt', 'exempt', 'warned']],
-    ['Deny', 'Fail', limits, ['enforced', 'enforced', 'warned']],
+    ['Deny', 'Fail', limits, ['failing', 'failing', 'warned']],
     ['Deny', 'Fail', denied, ['unknown', 'unknown', 'unknown']],
   ])('applies parameterNotFoundAction %s with failurePolicy %s', (action, failurePolicy, found, expected) => {
     const paramRef = { name: 'limits', parameterNotFoundAction: action }
@@ -147,8 +147,8 @@ it('lists the Pod Security levels in use, and treats an unlabeled namespace as u
 
 it.each([
   [true, 'Fail', 'called'],
-  [false, 'Fail', 'enforced'],
-  [false, 'Ignore', 'exempt'],
+  [false, 'Fail', 'failing'],
+  [false, 'Ignore', 'failing'],
 ])('covers a webhook with ready=%s and failurePolicy %s', (isReady, failurePolicy, state) => {
   const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' }
   const hook = { name: 'a.example.com', failurePolicy, clientConfig, ...tier('prod').matchResources }
@@ -165,7 +165,5 @@ it.each([
   const failing = inventory.webhooks.map(each =>
     webhookAsPolicy(each, { status: 'failing', reason: 'EOF' } as never),
   )
-  expect(failing.map(states)).toEqual([
-    ['exempt', 'exempt', failurePolicy === 'Ignore' ? 'exempt' : 'enforced'],
-  ])
+  expect(failing.map(states)).toEqual([['exempt', 'exempt', 'failing']])
 })

@@ -26,6 +26,7 @@ export interface Coverage {
 
 /** In order of precedence. An unknown binding may deny, so it outranks one that only warns. */
 export const coverageStates: readonly CoverageState[] = [
+  'failing',
   'enforced',
   'unknown',
   'warned',

@@ -180,7 +180,7 @@ function parameterOverride({ params, problems }: BindingEntry, policy: Policy): 
   )
   if (problem !== undefined) {
     const namespaces = params.type === 'resolved' ? params.missingIn : null
-    const state = problem.severity === 'high' ? 'enforced' : 'exempt'
+    const state = problem.severity === 'high' ? 'failing' : 'exempt'
     return { state, reason: problem.detail, ...(namespaces && { namespaces }) }
   }
   const isChecked =

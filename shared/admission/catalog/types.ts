@@ -7,8 +7,12 @@ import type { TypeWarning } from '../type-checking.ts'
 /** `Call` is for webhooks, whose response is not known in advance. */
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
 
-/** `exempt`: the namespace is left out. `inactive`: the policy has no effect in any namespace. */
+/**
+ * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is left out.
+ * `inactive`: the policy has no effect in any namespace.
+ */
 export type CoverageState =
+  | 'failing'
   | 'enforced'
   | 'unknown'
   | 'warned'

@@ -46,13 +46,9 @@ function overrideOf({ webhook, problems }: WebhookEntry, failure: string | undef
   if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
     return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
   if (failure === undefined) return null
-  return webhook.failurePolicy.value === 'Ignore'
-    ? {
-        state: 'exempt',
-        reason: `The webhook is failing: ${failure}. With failurePolicy Ignore, requests are allowed unchecked.`,
-      }
-    : {
-        state: 'enforced',
-        reason: `The webhook is failing: ${failure}. With failurePolicy Fail, matching requests are denied.`,
-      }
+  const reason =
+    webhook.failurePolicy.value === 'Ignore'
+      ? `The webhook is failing: ${failure}. With failurePolicy Ignore, requests are allowed unchecked.`
+      : `The webhook is failing: ${failure}. With failurePolicy Fail, matching requests are denied.`
+  return { state: 'failing', reason }
 }

@@ -37,6 +37,8 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-colour]')
 
   await test.step('shows distinct names and tiles that stay as others open', async () => {
+    await page.getByRole('grid').getByText(labels[0], { exact: true }).click()
+    await expect(page.getByRole('textbox', { name: 'Alias' })).toBeVisible()
     for (const label of labels)
       await expectUnclipped(page.getByRole('grid').getByText(label, { exact: true }))
     let colors: readonly unknown[] = []
@@ -84,6 +86,8 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
   await test.step('finds a context by alias, short name and full name', async () => {
     await topBar.getByRole('button', { name: 'Context menu' }).click()
     await page.getByRole('menuitem', { name: 'Context settings…' }).click()
+    await dialog.getByRole('textbox', { name: 'Alias' }).fill('platform')
+    await expect(dialog).toContainText('Another context has this name')
     await dialog.getByRole('textbox', { name: 'Alias' }).fill('Sandbox')
     await dialog.getByRole('button', { name: 'Done' }).click()
     await expect(page).toHaveTitle('Sandbox — Gatehouse')

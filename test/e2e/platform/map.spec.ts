@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
+import { pathOf } from '../../support/platform/api.ts'
+import { admission, object, rule } from '../../support/platform/objects.ts'
 import { archive } from '../../support/platform/upstream.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { details, expectMapPainted, graph, item } from '../map.ts'
-import { openInSidebar } from '../navigation.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
 test.skip(!existsSync(archive), 'the shared folder has no platform.tar.gz')
@@ -74,4 +76,39 @@ test('job 3: all resources of Online Boutique are three actions from Overview', 
     await item(page, /^Deployment frontend,/).click()
     await expect(details(page).getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeInViewport()
   })
+})
+
+test('a card and the review of a restart show that new Pods are denied', async ({
+  page,
+  platform: { api },
+  openOverview,
+}) => {
+  const name = 'no-new-pods'
+  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'tenant' } }
+  const objects = [
+    object(admission, 'ValidatingAdmissionPolicy', name, {
+      spec: {
+        matchConstraints: { namespaceSelector, resourceRules: [rule('', 'pods', ['CREATE'])] },
+        validations: [{ expression: 'false' }],
+      },
+    }),
+    object(admission, 'ValidatingAdmissionPolicyBinding', name, {
+      spec: { policyName: name, validationActions: ['Deny'] },
+    }),
+  ]
+  for (const each of objects) await api.create(each)
+  try {
+    await openOverview()
+    await goTo(page, 'map?namespace=tenant')
+    await expectMapPainted(page)
+    await item(page, /^Deployment api,/).click()
+    await expect(details(page)).toContainText(
+      /Workload policies.*replica-limit.*Pod policies.*no-new-pods.*A denial comes first/,
+    )
+    await details(page).getByRole('button', { name: 'Actions' }).click()
+    await page.getByRole('menuitem', { name: /^Restart/ }).click()
+    await expect(page.getByRole('dialog', { name: /^Restart/ })).toContainText(name)
+  } finally {
+    for (const each of objects) await api.send('DELETE', pathOf(each))
+  }
 })

@@ -63,11 +63,11 @@ test('policy jobs and views', async ({ page, openOverview }) => {
     await expect(page.getByRole('row', { name: /denied.*no-frontend/ })).toContainText('boutique')
   })
 
-  await test.step('a Deployment links only to what matches its Pods', async () => {
+  await test.step('a Deployment links only to what matches it or its Pods', async () => {
     await goTo(page, 'o/apps/v1/deployments/tenant/api/summary')
     const section = page.getByRole('region', { name: 'Admission' })
     await expect(section.getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeVisible()
-    await expect(section).not.toContainText(/inject\.example\.com|replica-limit/)
+    await expect(section).not.toContainText(/inject\.example\.com|Pod policies.*replica-limit/)
     await section.getByRole('link', { name: 'pods (Gatekeeper constraint)' }).click()
     await expect(grid.getByRole('row', { name: /^pods \(nohostipc\)/ })).toBeVisible()
     await expect(details).toContainText('hostIPC is not allowed.')

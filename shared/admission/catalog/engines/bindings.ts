@@ -110,7 +110,7 @@ function overrideOf(
         }
       : { state: 'inactive', reason: 'The rule does not run during admission.' }
   const delivery = deliveryProblem(policy, check, cluster)
-  if (delivery !== null) return { state: 'exempt', reason: delivery.problem.detail }
+  if (delivery !== null) return { state: 'failing', reason: delivery.problem.detail }
   const isConfigInSource =
     policy.engine === 'kyverno' ||
     !cluster.isPartial ||

@@ -81,7 +81,7 @@ it('gives the reason for each exemption', () => {
   expect(coverage(rowsOf([template(), constraint(), selective]), 'shop')).toMatch(
     /^exempt: The namespaceSelector of webhook/,
   )
-  expect(coverage(rowsOf([validatingPolicy()]), 'shop')).toMatch(/^exempt: No Kyverno webhook/)
+  expect(coverage(rowsOf([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
 })
 
 it.each([
