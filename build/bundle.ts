@@ -59,26 +59,12 @@ const requireHttp: Plugin = {
   },
 }
 
-/** Every start would parse 1 MB of unused code: zod's translations, and undici's fetch, mocks and caches. */
-const trimDependencies: Plugin = {
-  name: 'trim-dependencies',
+/** Without this, every start would parse all of zod's unused translations. */
+const omitZodLocales: Plugin = {
+  name: 'omit-zod-locales',
   setup(build) {
     build.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
       contents: "export { default as en } from './en.js'",
-    }))
-    build.onResolve({ filter: /^undici$/ }, ({ importer }) =>
-      importer.startsWith(join(root, 'main')) ? { path: 'undici', namespace: 'trimmed' } : null,
-    )
-    // An ES module, so that importing any other name fails the build.
-    build.onLoad({ filter: /^undici$/, namespace: 'trimmed' }, () => ({
-      resolveDir: join(root, 'node_modules/undici'),
-      contents: `import api from './lib/api/index.js'
-        import Dispatcher from './lib/dispatcher/dispatcher.js'
-        Object.assign(Dispatcher.prototype, api)
-        export { default as buildConnector } from './lib/core/connect.js'
-        export { default as Pool } from './lib/dispatcher/pool.js'
-        export { default as ProxyAgent } from './lib/dispatcher/proxy-agent.js'
-        export { default as Socks5ProxyAgent } from './lib/dispatcher/socks5-proxy-agent.js'`,
     }))
   },
 }
@@ -99,7 +85,7 @@ function bundleMain(): Promise<readonly string[]> {
     },
     outdir: join(dist, 'main'),
     external: ['electron'],
-    plugins: [requireHttp, trimDependencies],
+    plugins: [requireHttp, omitZodLocales],
     // Keeps the archive small. Names are unchanged, so stack traces stay readable.
     minifyWhitespace: true,
     minifySyntax: true,
