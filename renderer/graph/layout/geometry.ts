@@ -109,6 +109,6 @@ function curve(from: Point, to: Point): string {
 
 /** Breaks a label into lines that fit between two columns. */
 export function labelLines(text: string, end: Point): readonly (Point & { readonly text: string })[] {
-  const lines = text.match(/\S.{0,9}(?= |$)|\S+/g) ?? []
+  const lines = text.match(/\S.{0,8}(?= |$)|\S+/g) ?? []
   return lines.map((line, index) => ({ text: line, x: end.x, y: end.y - 10 * (lines.length - 1 - index) }))
 }

@@ -77,6 +77,12 @@ describe('a new layout', () => {
     expect(layout.height).toBeLessThan(500)
   })
 
+  it('puts two small frames side by side', () => {
+    const layout = lay([frame('one', 'a>b a>c'), frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')])
+    expect(boxOf(layout, 'two').y).toBe(boxOf(layout, 'one').y)
+    expect([layout.width, overlaps(layout)]).toEqual([1200, []])
+  })
+
   it('accepts cycles, loops and the names of object properties', () => {
     const layout = lay([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
     expect(selectableBoxes(layout).size).toBe(5)

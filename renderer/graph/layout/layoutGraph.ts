@@ -1,4 +1,4 @@
-/** Positions groups: each frame on a row of its own, and cards in a grid between the frames. */
+/** Positions groups: one or two frames on a row, and cards in a grid between the frames. */
 import { arrangeComponents, extend, pack } from './arrange.ts'
 import {
   type Arrangement,
@@ -65,30 +65,31 @@ function flow(
   rowWidth: number,
   contentOf: (group: GroupShape) => Arrangement,
 ): Omit<Layout, 'zoom'> {
-  const columns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
-  const step = (rowWidth + padding) / columns
+  const cardColumns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
+  const contents = groups.map(group => (group.isExpanded ? contentOf(group) : null))
+  const isSmallFrame = (index: number): boolean =>
+    (contents[index]?.width ?? rowWidth) + 2 * padding <= (rowWidth - padding) / 2
   const placed = new Map<string, GroupLayout>()
-  let column = 0
-  let top = padding
+  let row = { top: 0, columns: 0, used: 0, hasCards: false }
   let bottom = 0
   let right = rowWidth + padding
-  for (const group of groups) {
-    const { id, layoutKey, hasHeader, isExpanded } = group
-    const content = isExpanded ? contentOf(group) : null
+  for (const [index, { id, layoutKey, hasHeader }] of groups.entries()) {
+    const content = contents[index] ?? null
+    const hasCards = content === null
+    if (row.used === row.columns || row.hasCards !== hasCards) {
+      const frameColumns = isSmallFrame(index) && isSmallFrame(index + 1) ? 2 : 1
+      row = { top: bottom + padding, columns: hasCards ? cardColumns : frameColumns, used: 0, hasCards }
+    }
+    const step = (rowWidth + padding) / row.columns
     const inset = { x: padding, y: hasHeader ? headerHeight : padding }
-    if (content !== null) column = 0
-    if (column === 0) top = bottom + padding
-    const size =
-      content === null
-        ? { width: Math.floor(step - padding), height: cardHeight }
-        : {
-            width: Math.max(rowWidth, content.width + 2 * padding),
-            height: inset.y + content.height + padding,
-          }
-    const box = { x: padding + Math.round(column * step), y: top, ...size }
+    const box = {
+      x: padding + Math.round(row.used++ * step),
+      y: row.top,
+      width: Math.max(Math.floor(step - padding), (content?.width ?? 0) + 2 * padding),
+      height: content === null ? cardHeight : inset.y + content.height + padding,
+    }
     placed.set(id, { layoutKey, box, inset, content })
-    column = content === null ? (column + 1) % columns : 0
-    bottom = top + box.height
+    bottom = Math.max(bottom, box.y + box.height)
     right = Math.max(right, box.x + box.width)
   }
   return { groups: placed, width: right + padding, height: bottom + padding }

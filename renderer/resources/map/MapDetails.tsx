@@ -6,7 +6,8 @@ import type { GraphStatus, Point } from '../../graph/index.ts'
 import { useContextEntry } from '../../live/index.ts'
 import { CauseNotice } from '../../problems/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
-import { Button, Chip, Icon, type MenuEntry } from '../../ui/index.ts'
+import { Button, Chip, Icon, type MenuEntry, useLater } from '../../ui/index.ts'
+import type { AdmissionProps } from '../admissionSlot.ts'
 import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
 import { streamActions } from '../streamActions.ts'
@@ -84,12 +85,17 @@ export function MapDetails({
         </div>
         {hasAdmission && ref !== null && (
           <div className={styles.admission}>
-            <ObjectAdmission key={item.id} context={context} objectRef={ref} />
+            <Admission key={item.id} context={context} objectRef={ref} />
           </div>
         )}
       </div>
     </section>
   )
+}
+
+/** Waits a moment, so that traces delay neither the first paint nor moving through cards by keyboard. */
+function Admission(props: AdmissionProps): ReactNode {
+  return useLater(300) && <ObjectAdmission {...props} />
 }
 
 function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
