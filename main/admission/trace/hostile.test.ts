@@ -135,7 +135,7 @@ describe('what would stop a program leaves this one running', () => {
     expect(frames.length).toBeGreaterThan(50)
     const { user, system } = process.threadCpuUsage(before)
     const busy = (user + system) / 1000
-    reportBudget('hostile.large-yaml-main', busy, 'ms', still * 4)
+    reportBudget('hostile.large-yaml-page-main', busy, 'ms', still * 4)
     expect(JSON.parse(objectsText).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
   })
 

@@ -77,8 +77,9 @@ describe('a new layout', () => {
     expect(layout.height).toBeLessThan(500)
   })
 
-  it('puts two small frames side by side', () => {
-    const layout = lay([frame('one', 'a>b a>c'), frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')])
+  it('puts two small frames side by side, and keeps them there as they grow', () => {
+    const others = [frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')]
+    const layout = lay([frame('one', 'a>b a>c'), ...others], lay([frame('one', 'a'), ...others]))
     expect(boxOf(layout, 'two').y).toBe(boxOf(layout, 'one').y)
     expect([layout.width, overlaps(layout)]).toEqual([1200, []])
   })

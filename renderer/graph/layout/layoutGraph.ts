@@ -5,6 +5,7 @@ import {
   cardHeight,
   type GroupLayout,
   type GroupShape,
+  gap,
   headerHeight,
   type Layout,
   minCardWidth,
@@ -12,7 +13,7 @@ import {
   padding,
 } from './geometry.ts'
 
-/** Keeps titles, and all text in frames, at 11 px or more. Larger graphs are panned instead. */
+/** Keeps titles, and all text of nodes in frames, at 11 px or more. Larger graphs are panned instead. */
 const minReadableZoom = { framed: 0.92, frameless: 0.85 }
 
 export interface LayoutRequest {
@@ -46,7 +47,7 @@ export function layoutGraph({
     const contentOf = (group: GroupShape): Arrangement =>
       kept.get(group.id) ??
       pack(components.get(group.id) ?? [], rowWidth - 2 * padding, nodeSizeOf(group, width))
-    return { ...flow(ordered, rowWidth, contentOf), zoom }
+    return { ...flow(ordered, rowWidth, contentOf, previous), zoom }
   }
   if (previous !== null) return layoutAt(previous.zoom)
   const minZoom = minReadableZoom[groups.some(({ hasHeader }) => hasHeader) ? 'framed' : 'frameless']
@@ -64,11 +65,18 @@ function flow(
   groups: readonly GroupShape[],
   rowWidth: number,
   contentOf: (group: GroupShape) => Arrangement,
+  previous: Layout | null,
 ): Omit<Layout, 'zoom'> {
   const cardColumns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
   const contents = groups.map(group => (group.isExpanded ? contentOf(group) : null))
-  const isSmallFrame = (index: number): boolean =>
-    (contents[index]?.width ?? rowWidth) + 2 * padding <= (rowWidth - padding) / 2
+  // A frame starts with a spare column, so that the next new node moves no other group.
+  const isSmallFrame = (index: number): boolean => {
+    const content = contents[index]
+    if (!content) return false
+    const before = previous?.groups.get(groups[index]?.id ?? '')
+    const spare = before?.content && before.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
+    return content.width + spare + 2 * padding <= (rowWidth - padding) / 2
+  }
   const placed = new Map<string, GroupLayout>()
   let row = { top: 0, columns: 0, used: 0, hasCards: false }
   let bottom = 0

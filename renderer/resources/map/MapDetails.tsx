@@ -1,6 +1,6 @@
-import { type ReactNode, useRef } from 'react'
+import { memo, type ReactNode, useRef } from 'react'
 import type { Coverage, MapGroup, MapNode, WorkloadCard } from '../../../shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import { type ContextId, isEqual, type ObjectRef } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { GraphStatus, Point } from '../../graph/index.ts'
 import { useContextEntry } from '../../live/index.ts'
@@ -81,7 +81,7 @@ export function MapDetails({
           )}
         </dl>
         <div className={styles.cause}>
-          {node?.cause ? <CauseNotice context={context} cause={node.cause} /> : node?.health.message}
+          {node?.cause ? <Cause context={context} cause={node.cause} /> : node?.health.message}
         </div>
         {hasAdmission && ref !== null && (
           <div className={styles.admission}>
@@ -94,9 +94,11 @@ export function MapDetails({
 }
 
 /** Waits a moment, so that traces delay neither the first paint nor moving through cards by keyboard. */
-function Admission(props: AdmissionProps): ReactNode {
+const Admission = memo(function Admission(props: AdmissionProps): ReactNode {
   return useLater(300) && <ObjectAdmission {...props} />
-}
+}, isEqual)
+
+const Cause = memo(CauseNotice, isEqual)
 
 function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
   return (
