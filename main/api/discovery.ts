@@ -123,7 +123,8 @@ export class FollowedDiscovery {
       const known = this.#halves.get(root)
       const { etag, document } = await this.#fetch(root, known?.etag ?? '')
       if (document === null) return []
-      // Thousands of kinds take their time to parse and to read: not both in one turn.
+      // Lets other I/O run between parsing and reading thousands of kinds. The first immediate runs before any.
+      await nextTurn()
       await nextTurn()
       const found = isAggregated(document)
         ? readAggregated(document)

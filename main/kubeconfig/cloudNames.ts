@@ -22,7 +22,7 @@ const formats: readonly (readonly [provider: string, pattern: RegExp])[] = [
 
 /** Splits a generated context name into its parts. Any other name is returned whole, as `cluster`. */
 export function parseCloudName({ name, server, user }: ContextEntry): CloudName {
-  const host = URL.parse(server)?.hostname ?? ''
+  const host = /^\w+:\/\/([^/:]*)/.exec(server)?.[1] ?? ''
   for (const [provider, pattern] of formats) {
     const groups = pattern.exec(name)?.groups
     if (groups === undefined) continue

@@ -13,17 +13,21 @@ export function withTiles(
   // Sorted by ID, so that the order of KUBECONFIG does not matter. Snapshots come and go, so they pick last.
   const own = entries.filter(({ origin }) => origin === 'kubeconfig').sort((a, b) => (a.id < b.id ? -1 : 1))
   const ordered = [...own, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
-  const similar = Map.groupBy(own, entry => initialsOf(entry)[0])
+  const optionsOf = new Map(entries.map(entry => [entry, initialsOf(entry)]))
+  const similar = Map.groupBy(own, entry => optionsOf.get(entry)?.[0])
+  const lastNumbers = new Map<string, number>()
   const taken = new Set<string>()
   const uses = hues.map(() => 0)
   const tiles = new Map(
     ordered.map(entry => {
-      const options = initialsOf(entry)
+      const options = optionsOf.get(entry) ?? []
       const isAmbiguous = (similar.get(options[0])?.length ?? 0) > 1
       let initials = options.slice(isAmbiguous ? 1 : 0).find(each => !taken.has(each))
-      const [letter] = options[0] ?? ''
-      for (let count = 1; initials === undefined || taken.has(initials); count++)
-        initials = `${letter}${count}`
+      const [letter = ''] = options[0] ?? ''
+      while (initials === undefined || taken.has(initials)) {
+        lastNumbers.set(letter, (lastNumbers.get(letter) ?? 0) + 1)
+        initials = `${letter}${lastNumbers.get(letter)}`
+      }
       taken.add(initials)
       return [entry.id, { initials, colour: pickColor(entry.name, uses) }]
     }),
@@ -39,13 +43,18 @@ export function withTiles(
 
 /** Picks the least used color, in an unused hue if possible, and counts it in `uses`. The name breaks ties. */
 function pickColor(name: string, uses: number[]): number {
-  const start = hash('sha256', name, 'buffer').readUInt32BE(0)
   const min = Math.min(...uses)
-  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => uses[color] === min)
-  const usedHues = hues.filter((_, color) => uses[color] !== min)
-  const color = free.find(each => !usedHues.includes(hues[each] ?? '')) ?? free[0] ?? 0
+  // Once colors repeat, they are assigned in order.
+  const color = min === 0 ? unusedColor(name, uses) : uses.indexOf(min)
   uses[color] = min + 1
   return color
+}
+
+function unusedColor(name: string, uses: readonly number[]): number {
+  const start = hash('sha256', name, 'buffer').readUInt32BE(0)
+  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => uses[color] === 0)
+  const usedHues = hues.filter((_, color) => uses[color] !== 0)
+  return free.find(each => !usedHues.includes(hues[each] ?? '')) ?? free[0] ?? 0
 }
 
 /** The possible letters, best first: PR, P12 and PE for `prod-eu-12`. */

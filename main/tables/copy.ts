@@ -63,8 +63,9 @@ async function textOfRows(
     if (wanted?.has(rowKey(row)) === false) continue
     parts.push(format === 'csv' ? csvRow(columns, view.drawn(row)) : row.name)
   }
+  // Joining and encoding the reply are slow too, so each gets its own slice.
+  if (joined > 0) await slicer.pause()
   const text = parts.join(separator)
-  // Encoding the reply is slow too, so it gets its own slice.
   if (joined > 0) await slicer.pause()
   return text
 }
