@@ -1,4 +1,3 @@
-import { CelError } from '../cel/index.ts'
 import { type Amount, parseAmount, roundedUp } from '../cel/kubernetes/index.ts'
 
 /** Nobody’s amount is longer, and the arithmetic of what is takes time. */
@@ -9,7 +8,7 @@ export function parseQuantity(given: string): Amount | null {
   const text = given.trim()
   if (text.length > longest) return null
   const amount = parseAmount(text)
-  return amount instanceof CelError ? null : amount
+  return typeof amount === 'string' ? null : amount
 }
 
 /** Without anything smaller than a thousandth, rounded away from zero. */

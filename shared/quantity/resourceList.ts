@@ -1,4 +1,3 @@
-import { CelError } from '../cel/index.ts'
 import {
   type Amount,
   addAmounts,
@@ -29,7 +28,7 @@ export function amountsAt(object: JsonObject, name: string): Amounts {
 export function amountOf(value: unknown): Amount | null {
   if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'bigint') return null
   const amount = parseAmount(String(value))
-  return amount instanceof CelError ? null : amount
+  return typeof amount === 'string' ? null : amount
 }
 
 export const count = (value: number): Amount => ({ ...integerAmount(BigInt(value)), format: 'decimalSI' })
@@ -38,7 +37,7 @@ const nothing = count(0)
 /** One plus other; where they are too far apart for that, the greater. */
 function added(one: Amount, other: Amount): Amount {
   const sum = addAmounts(one, other)
-  if (!(sum instanceof CelError)) return sum
+  if (typeof sum !== 'string') return sum
   return compareAmounts(one, other) > 0 ? one : other
 }
 

@@ -8,7 +8,7 @@ import type { GroupVersionKind, KubeObject } from '../../kube/index.ts'
 import { decideByRbac } from '../../rbac/index.ts'
 import { namespaceOf } from '../matching/index.ts'
 import type { Surroundings } from './evaluate.ts'
-import { attributesOf, type Run } from './run.ts'
+import { attributesOf } from './run.ts'
 import type { TraceRequest, TraceStatus, World } from './types.ts'
 import { convertedTo } from './versions.ts'
 
@@ -23,7 +23,11 @@ export interface HandedOver {
  * @param converted the object as it is handed over, where that is known already
  */
 export function surroundingsOf(
-  run: Pick<Run, 'request' | 'world' | 'isCancelled'>,
+  run: {
+    readonly request: TraceRequest
+    readonly world: World
+    readonly isCancelled: (() => boolean) | undefined
+  },
   as: HandedOver,
   variables: DeclaredVariables,
   params: JsonObject | null = null,

@@ -1,4 +1,3 @@
-import { CelError } from '../../cel/index.ts'
 import { type Amount, parseAmount, printAmount, roundedUp } from '../../cel/kubernetes/index.ts'
 import { type Fields, fieldsOf, ownValue } from '../../kube/index.ts'
 
@@ -7,7 +6,7 @@ export function fractionWarnings(list: unknown, resource: string, path: string):
   const value = ownValue(fieldsOf(list), resource)
   if (typeof value !== 'string' && typeof value !== 'number') return []
   const amount = parseAmount(String(value))
-  if (amount instanceof CelError || isWhole(amount)) return []
+  if (typeof amount === 'string' || isWhole(amount)) return []
   const text = JSON.stringify(printAmount(amount))
   return [`${path}[${resource}]: fractional byte value ${text} is invalid, must be an integer`]
 }

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { CelError } from '../values/value.ts'
 import { type Amount, addAmounts, asInt64, compareScaled, parseAmount, printAmount } from './amount.ts'
 
 function amount(text: string): Amount {
   const parsed = parseAmount(text)
-  if (parsed instanceof CelError) throw new Error(parsed.message)
+  if (typeof parsed === 'string') throw new Error(parsed)
   return parsed
 }
 
@@ -23,7 +22,7 @@ describe('quantities', () => {
   })
 
   it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('%j is none', text => {
-    expect(parseAmount(text)).toBeInstanceOf(CelError)
+    expect(parseAmount(text)).toBeTypeOf('string')
   })
 
   it.each(['.', '+', 'Gi'])('%j is no error where the server takes it for zero', text => {
@@ -38,7 +37,7 @@ describe('quantities', () => {
   })
 
   it('refuses to add what is too far apart to be written out', () => {
-    expect(addAmounts(amount('1e999999999'), amount('1'))).toBeInstanceOf(CelError)
+    expect(addAmounts(amount('1e999999999'), amount('1'))).toBeTypeOf('string')
   })
 
   it('has an integer only where 64 bits and no rounding are enough', () => {

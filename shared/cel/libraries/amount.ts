@@ -1,5 +1,3 @@
-import { CelError } from '../values/value.ts'
-
 /**
  * Quantities by the rules of `k8s.io/apimachinery/pkg/api/resource`: `1.5Gi`, `100m`, `3e6`.
  */
@@ -64,12 +62,12 @@ const mostInt64 = 2n ** 63n - 1n
 /** The server rounds what is too long for 64 bits up to nanos. */
 const nano = -9
 
-export function parseAmount(text: string): Amount | CelError {
+export function parseAmount(text: string): Amount | string {
   const found = text === '' ? null : written.exec(text)
-  if (found === null) return new CelError(`quantities must match the regular expression '${pattern}'`)
+  if (found === null) return `quantities must match the regular expression '${pattern}'`
   const [, sign = '', zeros = '', digits = '', fraction = '', suffixText = ''] = found
   const suffix = readSuffix(suffixText)
-  if (suffix === null) return new CelError("unable to parse quantity's suffix")
+  if (suffix === null) return "unable to parse quantity's suffix"
   const whole = digits === '' ? '0' : digits
   const isNegative = sign === '-'
   return (
@@ -109,8 +107,8 @@ function longAmount(
   fraction: string,
   isNegative: boolean,
   { format, power }: Suffix,
-): Amount | CelError {
-  if (whole + fraction === '') return new CelError('unable to parse numeric part of quantity')
+): Amount | string {
+  if (whole + fraction === '') return 'unable to parse numeric part of quantity'
   const isBinary = format === 'binarySI'
   const number = BigInt(whole + fraction)
   const unrounded = isBinary ? number << BigInt(power) : number
@@ -186,15 +184,14 @@ export function asFloat({ unscaled, exponent }: Amount): number {
 }
 
 /** `one + other`; the sum has the format of `one` unless that is zero. */
-export function addAmounts(one: Amount, other: Amount): Amount | CelError {
+export function addAmounts(one: Amount, other: Amount): Amount | string {
   const format = one.unscaled === 0n ? other.format : one.format
   if (!one.isBig && !other.isBig) {
     const sum = addShort(one, other)
     if (sum !== null) return { ...sum, isBig: false, format }
   }
   const lowest = Math.min(one.exponent, other.exponent)
-  if (Math.max(one.exponent, other.exponent) - lowest > mostDigits)
-    return new CelError('quantities are too far apart')
+  if (Math.max(one.exponent, other.exponent) - lowest > mostDigits) return 'quantities are too far apart'
   const unscaled = roundUp(one, lowest).unscaled + roundUp(other, lowest).unscaled
   return { unscaled, exponent: lowest, isBig: true, format }
 }

@@ -36,8 +36,8 @@ class QuantityValue extends OpaqueValue {
   }
 }
 
-const quantityOf = (amount: Amount | CelError): Result =>
-  amount instanceof CelError ? amount : new QuantityValue(amount)
+const quantityOf = (amount: Amount | string): Result =>
+  typeof amount === 'string' ? new CelError(amount) : new QuantityValue(amount)
 
 const both = [quantityType, quantityType]
 
@@ -65,7 +65,7 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
     'is_quantity_string',
     [string],
     bool,
-    (text: string) => !(parseAmount(text) instanceof CelError),
+    (text: string) => typeof parseAmount(text) !== 'string',
     oneTraversal,
   ),
   global(

@@ -1,4 +1,3 @@
-import { CelError } from '../../../cel/index.ts'
 import {
   type Amount,
   addAmounts,
@@ -35,7 +34,7 @@ function add(total: Amounts, more: Amounts): void {
     const before = total.get(name)
     const sum = before === undefined ? amount : addAmounts(before, amount)
     // Too far apart to be written out: the one is nothing beside the other.
-    if (!(sum instanceof CelError)) total.set(name, sum)
+    if (typeof sum !== 'string') total.set(name, sum)
   }
 }
 
