@@ -6,14 +6,7 @@ const live = (...names: readonly string[]): readonly string[] => names.map(name 
 
 /** The slowest files, in the order in which they start. */
 const longestFiles = [
-  ...[
-    'watch/watches',
-    'watch/webPage',
-    'server/consequences',
-    'engine.findings',
-    'objects/objects',
-    'compat',
-  ],
+  ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
   // These mostly wait, so they run beside the browser tests.
   ...live('diagnosis/diagnosis'),
   ...live('life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'),

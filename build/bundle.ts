@@ -17,7 +17,7 @@ export async function bundle(): Promise<void> {
   const files = await Promise.all([bundleMain(), bundlePolyfills(), bundlePreload(), bundleRenderer()])
   await writeFile(join(dist, 'licences.txt'), licencesFile(await licencesOf(files.flat())))
   // The in-memory server reads its schemas from beside its worker.
-  await cp(join(root, 'main/simulator/schemas'), join(dist, 'main/schemas'), {
+  await cp(join(root, 'main/offline/simulator/schemas'), join(dist, 'main/schemas'), {
     recursive: true,
     filter: name => !name.endsWith('.mjs'),
   })
@@ -76,12 +76,12 @@ function bundleMain(): Promise<readonly string[]> {
     entryPoints: {
       index: join(root, 'main/index.ts'),
       cli: join(root, 'main/cli.ts'),
-      'snapshot-worker': join(root, 'main/snapshot/worker.ts'),
-      'admission-worker': join(root, 'main/admission/trace/worker.ts'),
-      'helm-worker': join(root, 'main/helm/worker.ts'),
-      'access-worker': join(root, 'main/access/worker.ts'),
-      'network-worker': join(root, 'main/network/worker.ts'),
-      'writes-worker': join(root, 'main/writes/work/worker.ts'),
+      'snapshot-worker': join(root, 'main/offline/snapshot/worker.ts'),
+      'admission-worker': join(root, 'main/features/admission/trace/worker.ts'),
+      'helm-worker': join(root, 'main/features/helm/worker.ts'),
+      'access-worker': join(root, 'main/features/access/worker.ts'),
+      'network-worker': join(root, 'main/features/network/worker.ts'),
+      'writes-worker': join(root, 'main/features/writes/work/worker.ts'),
     },
     outdir: join(dist, 'main'),
     external: ['electron'],

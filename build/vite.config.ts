@@ -6,7 +6,7 @@ import { root } from './root.ts'
 export default defineConfig({
   root: join(root, 'renderer'),
   base: './',
-  // Every element is made by renderer/jsx, which marks hidden characters.
+  // Every element is made by renderer/platform/jsx, which marks hidden characters.
   plugins: [react({ jsxImportSource: '#jsx' })],
   // No file is inlined: the page's policy allows our own files and nothing else.
   build: {
@@ -22,7 +22,9 @@ export default defineConfig({
         if (log.code !== 'MODULE_LEVEL_DIRECTIVE') report(level, log)
       },
       // These modules are pure. Importing one function must not load the IPC schemas or the policy engines.
-      treeshake: { moduleSideEffects: id => !/shared\/(ipc|admission|rbac|network)\//.test(id) },
+      treeshake: {
+        moduleSideEffects: id => !/shared\/(ipc|apiserver|admission|policy|rbac|network)\//.test(id),
+      },
     },
   },
 })

@@ -1,4 +1,6 @@
-import { escapeWrites, reportOutputErrors, runCommandLine } from './cli/index.ts'
+import { reportOutputErrors } from './cli/outputErrors.ts'
+import { runCommandLine } from './cli/program.ts'
+import { escapeWrites } from './cli/terminal.ts'
 
 reportOutputErrors(process.stdout)
 reportOutputErrors(process.stderr)

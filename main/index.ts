@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { systemClock } from '../shared/flow/index.ts'
-import { createEngine } from './engine.ts'
-import { runDesktop } from './hosts/electron/index.ts'
-import { launcherEnvironment, trustExtraCas } from './session/index.ts'
-import { settingsFolder } from './settings/index.ts'
+import { systemClock } from '#shared/async/index.ts'
+import { launcherEnvironment, trustExtraCas } from './cluster/session/index.ts'
+import { createEngine } from './engine/engine.ts'
+import { runDesktop } from './hosts/electron/desktop.ts'
+import { settingsFolder } from './platform/settings/folder.ts'
 
 runDesktop({
   // dist/main/index.js, in the project as in the packaged app.

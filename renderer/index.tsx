@@ -1,9 +1,10 @@
-import './ui/base.css'
+import './components/ui/base.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { startStores } from './live/index.ts'
+import { startStores } from './platform/live/index.ts'
 import { startNavigation } from './routing/index.ts'
-import { Fault, reportFault, Shell } from './shell/index.ts'
+import { Fault, reportFault } from './shell/Fault.tsx'
+import { Shell } from './shell/Shell.tsx'
 
 // The token is taken out of the address before anything reads the address.
 startStores()

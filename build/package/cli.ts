@@ -2,7 +2,7 @@
 // Windows, needs a display on Linux, and has the runAsNode fuse turned off.
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { cliArguments } from '../../main/hosts/electron/installedCli.ts'
+import { cliArguments } from '#main/hosts/electron/installedCli.ts'
 import { fetchNode } from '../nodeBinary.ts'
 import nodePackages from '../nodePackages.json' with { type: 'json' }
 import { root } from '../root.ts'

@@ -1,9 +1,9 @@
 // Takes the screenshots in docs/screenshots from the sample cluster.
 import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
-import { startApp } from '../../test/e2e/app.ts'
-import { goTo } from '../../test/e2e/navigation.ts'
-import { catalogPod } from '../../test/e2e/stories.ts'
+import { startApp } from '#test/e2e/app.ts'
+import { goTo } from '#test/e2e/navigation.ts'
+import { catalogPod } from '#test/e2e/stories.ts'
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { launchOptions } from '../chromium.ts'

@@ -1,11 +1,20 @@
 import { type Command, Option } from 'commander'
-import { engineGaps, foldByOwner, levelOf, sumTotals } from '../../shared/admission/audit/index.ts'
-import { AppError } from '../../shared/errors/index.ts'
-import { systemClock } from '../../shared/flow/index.ts'
-import type { AuditGroup, AuditTotals, AuditView } from '../../shared/ipc/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
-import { counted, omittedWords } from '../../shared/words/index.ts'
-import { Auditing, notThere, OwnerIndex, resourceOfObject, snapshotChecks } from '../admission/index.ts'
+import {
+  Auditing,
+  notThere,
+  OwnerIndex,
+  resourceOfObject,
+  snapshotChecks,
+} from '#main/features/admission/index.ts'
+import { systemClock } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
+import { engineGaps, levelOf } from '#shared/policy/audit/files.ts'
+import { omittedWords } from '#shared/policy/audit/omitted.ts'
+import { foldByOwner } from '#shared/policy/audit/owners.ts'
+import { sumTotals } from '#shared/policy/audit/tally.ts'
+import { counted } from '#shared/text/index.ts'
 import { type EngineResults, engineResults } from './auditEngines.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {

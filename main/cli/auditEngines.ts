@@ -1,13 +1,16 @@
 /** The part of `gatehouse audit` that is about policy engines and reports. */
+
 import {
-  type AuditGroup,
-  AuditTally,
-  capText,
-  type EngineReport,
-  sumTotals,
-} from '../../shared/admission/audit/index.ts'
-import type { ViolationScope } from '../../shared/ipc/index.ts'
-import { type Auditing, inScope, mergeResults, Reports, type ReportsState } from '../admission/index.ts'
+  type Auditing,
+  inScope,
+  mergeResults,
+  Reports,
+  type ReportsState,
+} from '#main/features/admission/index.ts'
+import type { ViolationScope } from '#shared/ipc/index.ts'
+import { capText } from '#shared/policy/audit/labels.ts'
+import { AuditTally, sumTotals } from '#shared/policy/audit/tally.ts'
+import type { AuditGroup, EngineReport } from '#shared/policy/audit/types.ts'
 import type { OpenedSource } from './session.ts'
 import { settledValue } from './settled.ts'
 

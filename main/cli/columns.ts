@@ -1,4 +1,4 @@
-import { hiddenMark, visibleText } from '../../shared/kube/index.ts'
+import { hiddenMark, visibleText } from '#shared/kube/index.ts'
 
 /** kubectl's minimum, without the gap between columns. */
 const minWidth = 3

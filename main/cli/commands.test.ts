@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { spawnProgram } from '../../test/support/spawnProgram.ts'
-import { warmCli } from '../../test/support/warmCli.ts'
+import { spawnProgram } from '#test/support/spawnProgram.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))

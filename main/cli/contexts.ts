@@ -1,4 +1,4 @@
-import type { ContextEntry } from '../../shared/ipc/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 import { alignColumns } from './columns.ts'
 import { startEngine } from './engine.ts'
 import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { warmCli } from '../../test/support/warmCli.ts'
-import { folderForEachTest } from '../snapshot/reading/underTest.ts'
+import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = folderForEachTest()

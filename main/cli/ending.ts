@@ -61,7 +61,7 @@ export function endedFromOutside({ ignoreClosedOutput = false } = {}): AbortSign
   onEnding(signal => {
     ended.abort(signal satisfies Ending)
     setTimeout(async () => {
-      const { tokenUpdatesSettled } = await import('../kubeconfig/index.ts')
+      const { tokenUpdatesSettled } = await import('#main/cluster/kubeconfig/index.ts')
       await tokenUpdatesSettled()
       process.exit(codeOfSignal(signal))
     }, graceMillis).unref()

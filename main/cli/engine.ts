@@ -1,5 +1,5 @@
-import { createEngine, type Engine, type EngineOptions } from '../engine.ts'
-import type { SettingsStore } from '../settings/index.ts'
+import { createEngine, type Engine, type EngineOptions } from '#main/engine/engine.ts'
+import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { oneLine } from './terminal.ts'
 
 /** Creates the engine for a command. */

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { warmCli } from '../../test/support/warmCli.ts'
-import { findOpa } from '../opa/program.ts'
+import { findOpa } from '#main/platform/opa/program.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'cli-engines-'))

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { reportBudget } from '../../test/support/budget.ts'
-import { spawnProgram } from '../../test/support/spawnProgram.ts'
-import { warmCli } from '../../test/support/warmCli.ts'
+import { reportBudget } from '#test/support/budget.ts'
+import { spawnProgram } from '#test/support/spawnProgram.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
-import type { SchemaField, SchemaPlace } from '../../shared/ipc/index.ts'
-import { type GroupVersionKind, parseApiVersion, visibleText } from '../../shared/kube/index.ts'
+import type { SchemaField, SchemaPlace } from '#shared/ipc/index.ts'
+import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import { WrongCommand } from './ending.ts'
 import { explainText } from './explainText.ts'
 import { findKind } from './kinds.ts'

@@ -1,5 +1,5 @@
-import type { SchemaField, SchemaPlace } from '../../shared/ipc/index.ts'
-import { apiVersionOf, type GroupVersionKind } from '../../shared/kube/index.ts'
+import type { SchemaField, SchemaPlace } from '#shared/ipc/index.ts'
+import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 
 /** Columns of text. */
 const width = 96

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, describe, expect, it } from 'vitest'
-import { builtCli, isolatedEnv } from '../../test/support/cli.ts'
-import { warmCli } from '../../test/support/warmCli.ts'
-import { settingsFolder } from '../settings/index.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
+import { builtCli, isolatedEnv } from '#test/support/cli.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'fail-safe-'))

@@ -1,18 +1,16 @@
 import { type Command, Option } from 'commander'
+import { isEngineFinding } from '#shared/admission/findings/texts/engines.ts'
 import {
   type Finding,
   type FindingObject,
   type FindingRow,
   type FindingSeverity,
-  findingsJson,
-  findingsSarif,
   foldFindings,
-  gapsOfFindings,
-  isEngineFinding,
   severities,
-} from '../../shared/admission/findings/index.ts'
-import { assertNever } from '../../shared/errors/index.ts'
-import type { FindingsView } from '../../shared/ipc/index.ts'
+} from '#shared/admission/findings/types.ts'
+import { assertNever } from '#shared/errors/index.ts'
+import type { FindingsView } from '#shared/ipc/index.ts'
+import { findingsJson, findingsSarif, gapsOfFindings } from '#shared/policy/findings/files.ts'
 import { EndWith } from './ending.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'

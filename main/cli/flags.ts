@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander'
-import type { ImpersonationOverride } from '../kubeconfig/index.ts'
+import type { ImpersonationOverride } from '#main/cluster/kubeconfig/index.ts'
 import { WrongCommand } from './ending.ts'
 
 /** What the global flags add to the options of every command. */

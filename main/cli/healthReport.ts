@@ -1,7 +1,7 @@
 /** The output of `gatehouse health`. */
-import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
-import { type Health, healthLabel } from '../../shared/kinds/index.ts'
-import { counted, truncate } from '../../shared/words/index.ts'
+import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { type Health, healthLabel } from '#shared/kinds/index.ts'
+import { counted, truncate } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { oneLine } from './terminal.ts'
 

@@ -5,10 +5,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { healthOf } from '../../shared/kinds/index.ts'
-import { type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
-import { readValues } from '../../shared/manifest/index.ts'
-import { sharedFolder } from '../../test/support/sharedFolder.ts'
+import { healthOf } from '#shared/kinds/index.ts'
+import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { readValues } from '#shared/manifest/objects.ts'
+import { sharedFolder } from '#test/support/sharedFolder.ts'
 
 const archive = join(sharedFolder, 'suites/argo-cd-health.tar.gz')
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import type { Impact, Plan } from '../../shared/ipc/index.ts'
+import type { Impact, Plan } from '#shared/ipc/index.ts'
 import { printImpact } from './impact.ts'
 import type { OpenedSource } from './session.ts'
 

@@ -1,5 +1,5 @@
-import type { Impact, ImpactEffect, Plan } from '../../shared/ipc/index.ts'
-import { counted } from '../../shared/words/index.ts'
+import type { Impact, ImpactEffect, Plan } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
 import type { OpenedSource } from './session.ts'
 import { settledValue } from './settled.ts'
 import { oneLine } from './terminal.ts'

@@ -1,8 +1,11 @@
 /** The access and network checks, as findings. `gatehouse findings` runs them only with `--include`. */
-import { type Finding, type OptionalFindingId, optionalTexts } from '../../shared/admission/findings/index.ts'
-import { parseApiVersion, type SourceNote } from '../../shared/kube/index.ts'
-import type { NetworkRef } from '../../shared/network/index.ts'
-import type { RbacSubject } from '../../shared/rbac/index.ts'
+
+import type { OptionalFindingId } from '#shared/admission/findings/ids.ts'
+import { optionalTexts } from '#shared/admission/findings/texts/optional.ts'
+import type { Finding } from '#shared/admission/findings/types.ts'
+import { parseApiVersion, type SourceNote } from '#shared/kube/index.ts'
+import type { NetworkRef } from '#shared/network/refs.ts'
+import type { RbacSubject } from '#shared/rbac/subjects.ts'
 import type { OpenedSource } from './session.ts'
 import { settledValue } from './settled.ts'
 

@@ -2,16 +2,13 @@ import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import type { Command } from 'commander'
 import { globSync } from 'glob'
-import { isAppError } from '../../shared/errors/index.ts'
-import {
-  findOversized,
-  LimitError,
-  type LocatedObject,
-  manifestLimits,
-  positionOf,
-  readObjects,
-} from '../../shared/manifest/index.ts'
-import { faultText, type ManifestFile, readManifests } from '../writes/index.ts'
+import { faultText } from '#main/features/writes/text/filePlan.ts'
+import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
+import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
+import { positionOf } from '#shared/manifest/place.ts'
+import { findOversized } from '#shared/manifest/syntax/stream.ts'
 import { WrongCommand } from './ending.ts'
 import { repeated } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'

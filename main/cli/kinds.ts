@@ -1,6 +1,6 @@
-import { AppError } from '../../shared/errors/index.ts'
-import { kindNames, type ResourceInfo } from '../../shared/kube/index.ts'
-import type { ApiClient } from '../api/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { kindNames, type ResourceInfo } from '#shared/kube/index.ts'
 
 /** The resources of a category such as `all`, or else the one resource with this name. */
 export function findKinds(api: ApiClient, text: string, isDump: boolean): readonly ResourceInfo[] {

@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { decodeText, manifestLimits } from '../../shared/manifest/index.ts'
-import type { ManifestFile } from '../writes/index.ts'
+import type { ManifestFile } from '#main/features/writes/text/folders.ts'
+import { decodeText } from '#shared/manifest/encoding.ts'
+import { manifestLimits } from '#shared/manifest/limits.ts'
 import { WrongCommand } from './ending.ts'
 
 const builders = [

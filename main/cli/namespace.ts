@@ -1,5 +1,5 @@
 import { Option } from 'commander'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import type { OpenedSource } from './session.ts'
 
 export function namespaceOption(): Option {

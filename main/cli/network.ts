@@ -1,14 +1,10 @@
 import { type Command, Option } from 'commander'
-import type { NetworkQuery, NetworkResult } from '../../shared/ipc/index.ts'
-import { kindNames, sourceGaps } from '../../shared/kube/index.ts'
-import {
-  type Connection,
-  describeDecision,
-  formatPorts,
-  type NetworkAnswer,
-  type PeerRef,
-  refId,
-} from '../../shared/network/index.ts'
+import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
+import { kindNames, sourceGaps } from '#shared/kube/index.ts'
+import type { Connection, PeerRef } from '#shared/network/connections.ts'
+import { formatPorts } from '#shared/network/ports.ts'
+import { describeDecision, type NetworkAnswer } from '#shared/network/question.ts'
+import { refId } from '#shared/network/refs.ts'
 import { EndWith } from './ending.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { settledValue } from './settled.ts'

@@ -4,17 +4,14 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { kindInfo, kindOf } from '../../shared/kinds/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { readObjects } from '../../shared/manifest/index.ts'
-import {
-  connections,
-  NetworkModel,
-  type PeerRef,
-  parseBlock,
-  workloadFacts,
-} from '../../shared/network/index.ts'
-import { sharedFolder } from '../../test/support/sharedFolder.ts'
+import { kindInfo, kindOf } from '#shared/kinds/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { readObjects } from '#shared/manifest/objects.ts'
+import { parseBlock } from '#shared/network/addresses.ts'
+import { connections, type PeerRef } from '#shared/network/connections.ts'
+import { NetworkModel } from '#shared/network/model.ts'
+import { workloadFacts } from '#shared/network/workloads.ts'
+import { sharedFolder } from '#test/support/sharedFolder.ts'
 
 const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
 

@@ -1,6 +1,6 @@
-import type { LinkedObject } from '../../shared/kinds/index.ts'
-import { apiVersionOf } from '../../shared/kube/index.ts'
-import type { ApiClient } from '../api/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import { apiVersionOf } from '#shared/kube/index.ts'
 
 /** An object in JSON output. `apiVersion` is empty for what the API does not serve, such as a Helm release. */
 export function objectReference(

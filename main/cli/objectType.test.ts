@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { builtInResources } from '../snapshot/index.ts'
+import { builtInResources } from '#main/offline/simulator/catalog/builtIn.ts'
 import { typeFault } from './objectType.ts'
 
 const builtIn = builtInResources()

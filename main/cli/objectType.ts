@@ -1,5 +1,5 @@
-import { apiVersionOf, kindError, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
-import { nearestName } from '../../shared/words/index.ts'
+import { apiVersionOf, kindError, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
+import { nearestName } from '#shared/text/index.ts'
 
 export interface TypeFault {
   readonly field: 'apiVersion' | 'kind'

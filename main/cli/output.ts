@@ -1,11 +1,6 @@
 import { InvalidArgumentError } from 'commander'
-import {
-  type JsonPath,
-  JsonPathError,
-  parseJsonPath,
-  parseTemplate,
-  type Template,
-} from '../../shared/printing/index.ts'
+import { type JsonPath, JsonPathError, parseJsonPath } from '#shared/printing/jsonPath.ts'
+import { parseTemplate, type Template } from '#shared/printing/template.ts'
 
 export interface CustomColumn {
   readonly header: string

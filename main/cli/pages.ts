@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../session/index.ts'
+import type { ApiResponse } from '#main/cluster/session/index.ts'
 
 /** The API server writes the list metadata before the items. */
 const leadingToken = /^[^[]*"continue":"([\w=+/-]+)"/

@@ -1,5 +1,5 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
-import { isAppError } from '../../shared/errors/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
 import { addApply } from './apply.ts'
 import { normalizeArgs } from './args.ts'
 import { addAudit } from './audit.ts'

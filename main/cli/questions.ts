@@ -1,6 +1,6 @@
-import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import type { ResourceInfo } from '../../shared/kube/index.ts'
-import type { InvalidRequestError } from '../admission/index.ts'
+import type { InvalidRequestError } from '#main/features/admission/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 import { WrongCommand } from './ending.ts'
 import { type InputObject, inputError } from './input.ts'
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { warmCli } from '../../test/support/warmCli.ts'
-import { folderForEachTest } from '../snapshot/reading/underTest.ts'
+import { folderForEachTest } from '#test/support/snapshotReader.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = folderForEachTest()

@@ -1,5 +1,5 @@
-import { type ContextEntry, idsOfContext, type Settings } from '../../shared/ipc/index.ts'
-import { matchesContextName } from '../../shared/kube/index.ts'
+import { type ContextEntry, idsOfContext, type Settings } from '#shared/ipc/index.ts'
+import { matchesContextName } from '#shared/kube/index.ts'
 
 /** Such an entry may have a typo. It is not an error, because it may belong to a kubeconfig that is not loaded. */
 export function printUnmatchedReadOnlyEntries(settings: Settings, contexts: readonly ContextEntry[]): void {

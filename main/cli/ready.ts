@@ -1,7 +1,7 @@
-import { AppError } from '../../shared/errors/index.ts'
-import type { ReadonlyObservable } from '../../shared/flow/index.ts'
-import type { ContextEntry, ContextList } from '../../shared/ipc/index.ts'
-import type { ApiClient } from '../api/index.ts'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ReadonlyObservable } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import { WrongCommand } from './ending.ts'
 
 /**

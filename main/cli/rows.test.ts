@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { PlainApi, PlainSession, pods, ScriptedServer } from '../watch/fixture/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import { PlainApi, PlainSession, pods, ScriptedServer } from '#test/support/watch/index.ts'
 import { parseOutput } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { readRows } from './rows.ts'

@@ -1,10 +1,16 @@
-import { AppError } from '../../shared/errors/index.ts'
-import { isMapping, quantityNumber } from '../../shared/kube/index.ts'
-import { findAll, type JsonPath, JsonPathError } from '../../shared/printing/index.ts'
-import { counted } from '../../shared/words/index.ts'
-import { resourcePath } from '../api/index.ts'
-import { parseJson } from '../session/index.ts'
-import { Decoder, isTable, listRequest, type Received, type ReceivedColumn } from '../watch/index.ts'
+import { resourcePath } from '#main/cluster/api/index.ts'
+import { parseJson } from '#main/cluster/session/index.ts'
+import {
+  Decoder,
+  isTable,
+  listRequest,
+  type Received,
+  type ReceivedColumn,
+} from '#main/cluster/watch/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { isMapping, quantityNumber } from '#shared/kube/index.ts'
+import { findAll, type JsonPath, JsonPathError } from '#shared/printing/jsonPath.ts'
+import { counted } from '#shared/text/index.ts'
 import { formOf } from './output.ts'
 import { PageReader } from './pages.ts'
 import type { GetOptions, GetTarget } from './target.ts'

@@ -1,14 +1,10 @@
 import { join } from 'node:path'
-import { AppError } from '../../shared/errors/index.ts'
-import { systemClock } from '../../shared/flow/index.ts'
-import {
-  browserHostHandlers,
-  paced,
-  reportUncaught,
-  type ServeHost,
-  serve,
-  wakePace,
-} from '../hosts/serve/index.ts'
+import { paced, wakePace } from '#main/hosts/pace.ts'
+import { browserHostHandlers } from '#main/hosts/serve/host-handlers.ts'
+import { type ServeHost, serve } from '#main/hosts/serve/serve.ts'
+import { reportUncaught } from '#main/hosts/serve/uncaught.ts'
+import { systemClock } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import { onEnding } from './ending.ts'
 import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'

@@ -1,4 +1,4 @@
-import type { OpenState } from '../../shared/ipc/index.ts'
+import type { OpenState } from '#shared/ipc/index.ts'
 
 /** After this time a command reports what it has, and names what is missing. */
 const defaultTimeoutMs = 60_000

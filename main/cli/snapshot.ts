@@ -1,6 +1,6 @@
-import { isAppError } from '../../shared/errors/index.ts'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import type { Engine } from '../engine.ts'
+import type { Engine } from '#main/engine/engine.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 import { WrongCommand } from './ending.ts'
 
 /** Lists the paths of a command line as one context, until the program ends. @throws WrongCommand for a path that is not there */

@@ -1,4 +1,4 @@
-import { hiddenMark, visibleText } from '../../shared/kube/index.ts'
+import { hiddenMark, visibleText } from '#shared/kube/index.ts'
 
 /** A carriage return without a line feed lets what follows overwrite what was read. */
 const loneReturn = /\r(?!\n)/g

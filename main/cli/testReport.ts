@@ -1,4 +1,4 @@
-import { counted } from '../../shared/words/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { oneLine } from './terminal.ts'
 import type { TestReport, TestResult } from './testSuites.ts'
 

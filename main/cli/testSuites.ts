@@ -1,20 +1,23 @@
 /** Finds, reads and runs policy test suites. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { RegoAnswer } from '../../shared/admission/index.ts'
+import { builtInResources, builtInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
+import type { Opa } from '#main/platform/opa/opa.ts'
+import type { RegoAnswer } from '#shared/admission/engines/model.ts'
+import { errorMessage } from '#shared/errors/index.ts'
+import type { Fields } from '#shared/kube/index.ts'
+import { decodeText } from '#shared/manifest/encoding.ts'
+import { manifestLimits } from '#shared/manifest/limits.ts'
+import { readObjects } from '#shared/manifest/objects.ts'
+import { positionOf } from '#shared/manifest/place.ts'
+import { readSuite } from '#shared/policy/tests/read.ts'
 import {
   type BuiltIns,
   type CaseResult,
-  readSuite,
   type Suite,
   SuiteError,
   type Validation,
-} from '../../shared/admission/policyTests/index.ts'
-import { errorMessage } from '../../shared/errors/index.ts'
-import type { Fields } from '../../shared/kube/index.ts'
-import { decodeText, manifestLimits, positionOf, readObjects } from '../../shared/manifest/index.ts'
-import type { Opa } from '../opa/index.ts'
-import { builtInResources, builtInSchema } from '../snapshot/index.ts'
+} from '#shared/policy/tests/suite.ts'
 import { WrongCommand } from './ending.ts'
 
 export interface Located {

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander'
-import { isAppError, isCancelled } from '../../shared/errors/index.ts'
-import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import type { ResourceInfo } from '../../shared/kube/index.ts'
-import { InvalidRequestError, resourceOfObject, type TraceBatch } from '../admission/index.ts'
+import { InvalidRequestError, resourceOfObject, type TraceBatch } from '#main/features/admission/index.ts'
+import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { repeated } from './flags.ts'
 import {

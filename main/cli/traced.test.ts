@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TraceRequest, TraceStep } from '../../shared/admission/index.ts'
+import type { TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { type TracedRequest, traceJson, traceText } from './traced.ts'
 
 const request: TraceRequest = {

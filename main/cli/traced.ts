@@ -1,19 +1,10 @@
-import {
-  causeOfStep,
-  openRefusal,
-  originTitle,
-  originType,
-  type PolicyOrigin,
-  podCause,
-  podHeadline,
-  type Trace,
-  type TraceRequest,
-  type TraceStep,
-  unmodeledKind,
-} from '../../shared/admission/index.ts'
-import { podRequestOf } from '../../shared/admission/trace/index.ts'
-import type { CheckAnswer } from '../../shared/ipc/index.ts'
-import { apiVersionOf, formatPath } from '../../shared/kube/index.ts'
+import { causeOfStep, originTitle, originType } from '#shared/admission/trace/children.ts'
+import { podCause, podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
+import { openRefusal } from '#shared/admission/trace/refusal.ts'
+import { podRequestOf } from '#shared/admission/trace/workloadPod.ts'
+import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { CheckAnswer } from '#shared/ipc/index.ts'
+import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
 import { indented, oneLine } from './terminal.ts'
 

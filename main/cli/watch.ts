@@ -1,12 +1,12 @@
-import { AppError } from '../../shared/errors/index.ts'
-import type { SourcePhase } from '../../shared/ipc/index.ts'
 import {
   nameSelector,
   type Received,
   type ReceivedColumn,
   type Watches,
   type WatchStore,
-} from '../watch/index.ts'
+} from '#main/cluster/watch/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { SourcePhase } from '#shared/ipc/index.ts'
 import { rejectWhenEnded } from './ending.ts'
 import { formOf } from './output.ts'
 import { RowPrinter } from './printed.ts'

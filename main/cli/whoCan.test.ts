@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { accessRequest, minimalGrant, userSubject } from '../../shared/rbac/index.ts'
-import { warmCli } from '../../test/support/warmCli.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'who-can-'))

@@ -1,15 +1,10 @@
 import { type Command, Option } from 'commander'
-import { AppError, errorMessage } from '../../shared/errors/index.ts'
-import type { AccessQuery, AllowedSubject } from '../../shared/ipc/index.ts'
-import { type ResourceInfo, sourceGaps } from '../../shared/kube/index.ts'
-import {
-  accessRequest,
-  rbacLabel,
-  requestText,
-  resourceText,
-  virtualResources,
-} from '../../shared/rbac/index.ts'
-import { counted } from '../../shared/words/index.ts'
+import { AppError, errorMessage } from '#shared/errors/index.ts'
+import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
+import { type ResourceInfo, sourceGaps } from '#shared/kube/index.ts'
+import { virtualResources } from '#shared/rbac/scope.ts'
+import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
+import { counted } from '#shared/text/index.ts'
 import { EndWith } from './ending.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Clock } from '../../shared/flow/index.ts'
+import type { Clock } from '#shared/async/index.ts'
 import { paced } from './pace.ts'
 
 function fakeClock(): Clock & { pass(milliseconds: number): void } {

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../shared/flow/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
 
 export interface Paced {
   ask(): void

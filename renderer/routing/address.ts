@@ -1,5 +1,5 @@
-import type { CauseTarget, LogTarget } from '../../shared/ipc/index.ts'
-import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
+import type { CauseTarget, LogTarget } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 import { type AuditPlace, plainAudit, plainScratch, type ScratchPlace } from './admissionPlaces.ts'
 import { type ComparePlace, plainCompare } from './comparePlace.ts'
 import { type ExplorerPlace, plainExplorer } from './explorerPlace.ts'

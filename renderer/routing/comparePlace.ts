@@ -1,4 +1,4 @@
-import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
 /** One side of a comparison of two objects. */
 export interface ComparedObject {

@@ -1,5 +1,5 @@
-import { type ContextId, ownValue, type Resource } from '../../shared/kube/index.ts'
-import { currentContexts, currentSettings } from '../live/index.ts'
+import { currentContexts, currentSettings } from '#renderer/platform/live/index.ts'
+import { type ContextId, ownValue, type Resource } from '#shared/kube/index.ts'
 import { addressOf } from './address.ts'
 
 /** The namespaces that lists open in: the user's choice, else the kubeconfig's namespace. Empty means all. */

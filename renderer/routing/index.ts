@@ -10,7 +10,6 @@ export {
 } from './address.ts'
 export type { AuditPlace, ScratchPlace } from './admissionPlaces.ts'
 export type { ComparedObject, ComparePlace } from './comparePlace.ts'
-export { copyLink } from './copyLink.ts'
 export type { ExplorerPlace } from './explorerPlace.ts'
 export { defaultNamespacesOf, firstListOf } from './firstList.ts'
 export type { ListQuery } from './listQuery.ts'

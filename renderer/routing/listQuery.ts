@@ -1,4 +1,4 @@
-import type { ContextId } from '../../shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 
 /** The options of a list. */
 export interface ListQuery {

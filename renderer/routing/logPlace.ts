@@ -1,6 +1,6 @@
-import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '../../shared/ipc/index.ts'
-import { parseResource } from '../../shared/kube/index.ts'
-import { decodeUrlPart } from '../../shared/words/index.ts'
+import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '#shared/ipc/index.ts'
+import { parseResource } from '#shared/kube/index.ts'
+import { decodeUrlPart } from '#shared/text/index.ts'
 
 /** A filter as an address carries it: what is left out by source holds for one reading alone. */
 export type LogPlaceFilter = Omit<LogFilter, 'hidden'>

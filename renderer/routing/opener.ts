@@ -1,5 +1,5 @@
 import { createContext, use } from 'react'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 
 /** Opens a context and stays where the reader is; what must be asked first is asked. */
 export type OpenHere = (entry: ContextEntry) => void

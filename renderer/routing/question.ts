@@ -1,5 +1,5 @@
-import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import { parseResource, type Resource } from '../../shared/kube/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { parseResource, type Resource } from '#shared/kube/index.ts'
 
 /** What an admission view asks, as its address carries it. Without a kind nothing is asked yet. */
 export interface AdmissionQuestion extends Omit<TraceQuestion, 'resource'> {

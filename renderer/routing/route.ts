@@ -1,4 +1,4 @@
-import type { ContextId } from '../../shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 
 /** Converts between the addresses of one view and URL fragments. */
 export interface Route<A extends { readonly view: string }> {

@@ -1,4 +1,4 @@
-import { type Resource, refKey, resourceKey } from '../../shared/kube/index.ts'
+import { type Resource, refKey, resourceKey } from '#shared/kube/index.ts'
 import { auditText, parseAudit, parseScratch, scratchText } from './admissionPlaces.ts'
 import { compareText, parseCompare } from './comparePlace.ts'
 import { explorerText, parseExplorer } from './explorerPlace.ts'

@@ -1,5 +1,5 @@
 /** Query parameters that select a policy, binding, rule or webhook, or carry a Pod Security violation. */
-import type { PodSecurityViolation, PolicySelection, WebhookSelection } from '../../shared/ipc/index.ts'
+import type { PodSecurityViolation, PolicySelection, WebhookSelection } from '#shared/ipc/index.ts'
 
 /** A query string without the empty values. */
 function queryText(entries: readonly (readonly [string, string])[]): string {

@@ -1,7 +1,8 @@
-import { keysOf, type Shortcut, shortcutGroups } from '../keys/index.ts'
-import { useSettings } from '../live/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
-import { Button, Dialog, KeyHint, Section } from '../ui/index.ts'
+import { Button, Dialog, KeyHint, Section } from '#renderer/components/ui/index.ts'
+import { keysOf } from '#renderer/platform/keys/keymap.ts'
+import { type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
 import styles from './CheatSheet.module.css'
 
 /** All shortcuts on one sheet, with the keys that were chosen for them. */

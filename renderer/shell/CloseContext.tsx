@@ -1,10 +1,16 @@
 import { useLayoutEffect } from 'react'
-import { activeWork } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { counted } from '../../shared/words/index.ts'
-import { useContextEntry, useForwards, useRuns, useTerminals, useTransfers } from '../live/index.ts'
-import { endClosing, useClosing } from '../panels/index.ts'
-import { ConfirmDialog } from '../ui/index.ts'
+import { endClosing, useClosing } from '#renderer/components/panels/closing.ts'
+import { ConfirmDialog } from '#renderer/components/ui/index.ts'
+import {
+  useContextEntry,
+  useForwards,
+  useRuns,
+  useTerminals,
+  useTransfers,
+} from '#renderer/platform/live/index.ts'
+import { activeWork } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { closeContext } from './actions.ts'
 
 /** Closes the context that somebody wants closed, after a question where something ends with it. */

@@ -11,12 +11,7 @@ import {
   Shapes,
 } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
-import type { Discovery } from '../../shared/ipc/index.ts'
-import { kindInfo, type NavGroup, navGroups } from '../../shared/kinds/index.ts'
-import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
-import { pluralOf } from '../../shared/kube/index.ts'
-import { counted } from '../../shared/words/index.ts'
-import { useDiscovery, useForwards, useSession, useSettings, useSnapshot } from '../live/index.ts'
+import { Button, FilterField, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
 import {
   groupKinds,
   type KindGroup,
@@ -25,9 +20,20 @@ import {
   listKey,
   preferredKinds,
   useListFacts,
-} from '../resources/index.ts'
-import { type Address, firstListOf } from '../routing/index.ts'
-import { Button, FilterField, Icon, MeaningMark } from '../ui/index.ts'
+} from '#renderer/features/resources/index.ts'
+import {
+  useDiscovery,
+  useForwards,
+  useSession,
+  useSettings,
+  useSnapshot,
+} from '#renderer/platform/live/index.ts'
+import { type Address, firstListOf } from '#renderer/routing/index.ts'
+import type { Discovery } from '#shared/ipc/index.ts'
+import { kindInfo, type NavGroup, navGroups } from '#shared/kinds/index.ts'
+import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
+import { pluralOf } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { togglePin } from './actions.ts'
 import styles from './ClusterNav.module.css'
 import { runningForwards } from './dock/dockTitles.ts'

@@ -1,8 +1,6 @@
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { requestClose } from '../panels/index.ts'
-import { useProblemBadge } from '../problems/index.ts'
-import { type Address, addressOf, navigate } from '../routing/index.ts'
+import { requestClose } from '#renderer/components/panels/closing.ts'
+import { useProblemBadge } from '#renderer/components/problems/badge.ts'
 import {
   announce,
   Icon,
@@ -12,7 +10,9 @@ import {
   type MenuEntry,
   PointMenu,
   Tooltip,
-} from '../ui/index.ts'
+} from '#renderer/components/ui/index.ts'
+import { type Address, addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { ask } from './actions.ts'
 import styles from './ContextRail.module.css'
 import { moveOnRail, type RailPlace, useRail } from './rail.ts'

@@ -1,6 +1,6 @@
-import { useSettingsProblem } from '../live/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
-import { Age, Banner, Button, EmptyState } from '../ui/index.ts'
+import { Age, Banner, Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { useSettingsProblem } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
 
 /** In place of everything, when the engine does not admit this page. */
 export function EngineRefused() {

@@ -1,8 +1,8 @@
 import { Component, type ReactNode } from 'react'
-import { errorMessage } from '../../shared/errors/index.ts'
-import { engine } from '../bridge/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
-import { Button, EmptyState } from '../ui/index.ts'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { errorMessage } from '#shared/errors/index.ts'
 
 interface FaultProps {
   readonly children: ReactNode

@@ -1,10 +1,16 @@
 import { useState } from 'react'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
-import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { formatAddress, navigate } from '../routing/index.ts'
-import { announceError, ConfirmDialog, DefinitionList, Dialog, Select } from '../ui/index.ts'
+import {
+  announceError,
+  ConfirmDialog,
+  DefinitionList,
+  Dialog,
+  Select,
+} from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { formatAddress, navigate } from '#renderer/routing/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import type { LinkOutcome } from './deepLinks.ts'
 import styles from './HostRequests.module.css'
 import { addKubeconfigs } from './openFiles.ts'

@@ -1,8 +1,8 @@
 import { lazy, Suspense } from 'react'
-import { closeOperation, useOperationQuestion } from '../panels/index.ts'
+import { closeOperation, useOperationQuestion } from '#renderer/components/panels/operationQuestion.ts'
 
 const OperationDialog = lazy(async () => ({
-  default: (await import('../operations/index.ts')).OperationDialog,
+  default: (await import('#renderer/features/operations/index.ts')).OperationDialog,
 }))
 
 /** The dialog of the operation that was chosen. */

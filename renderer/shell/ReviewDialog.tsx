@@ -1,7 +1,9 @@
 import { lazy, Suspense } from 'react'
-import { closeReview, useReview } from '../panels/index.ts'
+import { closeReview, useReview } from '#renderer/components/panels/review.ts'
 
-const PlanReview = lazy(async () => ({ default: (await import('../writes/index.ts')).PlanReview }))
+const PlanReview = lazy(async () => ({
+  default: (await import('#renderer/features/writes/index.ts')).PlanReview,
+}))
 
 /** The plan that somebody asked to have reviewed, over whatever is in front. */
 export function ReviewDialog() {

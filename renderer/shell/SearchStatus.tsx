@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { namesInWords } from '../../shared/admission/index.ts'
-import type { SkippedResource } from '../../shared/ipc/index.ts'
-import { counted } from '../../shared/words/index.ts'
-import { MeaningMark } from '../ui/index.ts'
+import { MeaningMark } from '#renderer/components/ui/index.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import type { SkippedResource } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
 import styles from './Palette.module.css'
 import type { ObjectSearch } from './useObjectSearch.ts'
 

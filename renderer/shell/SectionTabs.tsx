@@ -1,5 +1,5 @@
-import type { ContextId } from '../../shared/kube/index.ts'
-import type { Address } from '../routing/index.ts'
+import type { Address } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { ViewLink } from './NavItem.tsx'
 import styles from './TabBar.module.css'
 import { defaultAddress, navViews, viewOf } from './viewRegistry.ts'

@@ -1,12 +1,17 @@
 import { useCallback, useEffect, useMemo, useState } from 'react'
-import { visibleText } from '../../shared/kube/index.ts'
-import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '../contexts/index.ts'
-import { shownKeysOf } from '../keys/index.ts'
-import { useContextEntry, useContextList, useEngineConnection, useSettings } from '../live/index.ts'
-import { useDock } from '../panels/index.ts'
-import { ProblemWatchers } from '../problems/index.ts'
-import { ContextOpener, useAddress } from '../routing/index.ts'
-import { ShownKeysContext } from '../ui/index.ts'
+import { useDock } from '#renderer/components/panels/dock.ts'
+import { ProblemWatchers } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { ShownKeysContext } from '#renderer/components/ui/index.ts'
+import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '#renderer/features/contexts/index.ts'
+import { shownKeysOf } from '#renderer/platform/keys/keymap.ts'
+import {
+  useContextEntry,
+  useContextList,
+  useEngineConnection,
+  useSettings,
+} from '#renderer/platform/live/index.ts'
+import { ContextOpener, useAddress } from '#renderer/routing/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import { CheatSheet } from './CheatSheet.tsx'
 import { CloseContext } from './CloseContext.tsx'
 import { ClusterNav } from './ClusterNav.tsx'

@@ -1,6 +1,7 @@
-import type { WatchFallback } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { counted } from '../../shared/words/index.ts'
+import { useDock } from '#renderer/components/panels/dock.ts'
+import { type Liveness, progressText } from '#renderer/components/table/index.ts'
+import { Age, MeaningMark, useAnnouncement } from '#renderer/components/ui/index.ts'
+import { kindKey, type ListFacts, listKey, useListFacts } from '#renderer/features/resources/index.ts'
 import {
   useConnectionFigures,
   useContextEntry,
@@ -11,12 +12,11 @@ import {
   useSessions,
   useSnapshots,
   useTerminals,
-} from '../live/index.ts'
-import { useDock } from '../panels/index.ts'
-import { kindKey, type ListFacts, listKey, useListFacts } from '../resources/index.ts'
-import type { Address } from '../routing/index.ts'
-import { type Liveness, progressText } from '../table/index.ts'
-import { Age, MeaningMark, useAnnouncement } from '../ui/index.ts'
+} from '#renderer/platform/live/index.ts'
+import type { Address } from '#renderer/routing/index.ts'
+import type { WatchFallback } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { toggleDock } from './dock/dockFocus.ts'
 import { runningForwards, runningTerminals } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockKeeping.ts'

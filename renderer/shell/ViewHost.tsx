@@ -1,10 +1,15 @@
 import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { ConnectionBanner, ConnectionView } from '../contexts/index.ts'
-import { useContextEntry, useContextList, useSession, ViewActiveContext } from '../live/index.ts'
-import { AdmissionSlot } from '../resources/index.ts'
-import { type Address, addressOf, identityOf, navigate } from '../routing/index.ts'
-import { Button, EmptyState } from '../ui/index.ts'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { ConnectionBanner, ConnectionView } from '#renderer/features/contexts/index.ts'
+import { AdmissionSlot } from '#renderer/features/resources/index.ts'
+import {
+  useContextEntry,
+  useContextList,
+  useSession,
+  ViewActiveContext,
+} from '#renderer/platform/live/index.ts'
+import { type Address, addressOf, identityOf, navigate } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
 import { Fault } from './Fault.tsx'
 import { useKeptViews } from './keptViews.ts'
@@ -67,8 +72,8 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
 })
 
 const admissionParts = {
-  PodAdmission: lazyView(async () => (await import('../admission/index.ts')).PodAdmission),
-  Coverage: lazyView(async () => (await import('../admission/index.ts')).NamespaceCoverage),
+  PodAdmission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PodAdmission),
+  Coverage: lazyView(async () => (await import('#renderer/features/admission/index.ts')).NamespaceCoverage),
 }
 
 function View({ address }: { readonly address: Address }) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { linkOf } from '../routing/copyLink.ts'
-import { parseAddress } from '../routing/index.ts'
+import { linkOf } from '#renderer/components/panels/copyLink.ts'
+import { parseAddress } from '#renderer/routing/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 import { followLink } from './deepLinks.ts'
 
 const entry = (id: string, name: string): ContextEntry => ({

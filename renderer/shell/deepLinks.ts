@@ -1,6 +1,6 @@
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { type Address, formatAddress, parseAddress } from '../routing/index.ts'
+import { type Address, formatAddress, parseAddress } from '#renderer/routing/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 
 /** What a link from outside leads to. */
 export type LinkOutcome =

@@ -1,5 +1,5 @@
-import { counted } from '../../shared/words/index.ts'
-import type { Meaning } from '../ui/index.ts'
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { counted } from '#shared/text/index.ts'
 
 /** The worst severity that is found, and how often. */
 export interface FindingBadge {

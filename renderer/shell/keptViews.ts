@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { type Address, identityOf } from '../routing/index.ts'
+import { type Address, identityOf } from '#renderer/routing/index.ts'
 
 /** A view that stays in the document. */
 export interface KeptView {

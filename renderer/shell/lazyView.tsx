@@ -1,5 +1,5 @@
 import { type FunctionComponent, type ReactNode, useEffect, useState } from 'react'
-import { EmptyState, useLater } from '../ui/index.ts'
+import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
 
 /**
  * Loads a component's code when it is first rendered. `React.lazy` is not used, because React holds back the

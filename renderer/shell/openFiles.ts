@@ -1,6 +1,6 @@
-import { engine } from '../bridge/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
-import { announce, announceError } from '../ui/index.ts'
+import { announce, announceError } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
 
 /** Lists the contexts of kubeconfig files. @throws AppError of the first that cannot be added */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {

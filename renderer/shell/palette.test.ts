@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { reportBudget } from '../../test/support/budget.ts'
+import { reportBudget } from '#test/support/budget.ts'
 import { bestItems, keepOrder, type PaletteItem, rank } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({

@@ -1,5 +1,5 @@
-import type { SearchHit } from '../../shared/ipc/index.ts'
-import { matchScore } from '../ui/index.ts'
+import { matchScore } from '#renderer/components/ui/index.ts'
+import type { SearchHit } from '#shared/ipc/index.ts'
 
 /** Something that the palette can do or go to. */
 export interface PaletteItem {

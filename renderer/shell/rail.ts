@@ -1,8 +1,14 @@
 import { useEffect, useMemo, useRef } from 'react'
-import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { changeSettings, currentSettings, useContextList, useSessions, useSettings } from '../live/index.ts'
-import { announceError } from '../ui/index.ts'
+import { announceError } from '#renderer/components/ui/index.ts'
+import {
+  changeSettings,
+  currentSettings,
+  useContextList,
+  useSessions,
+  useSettings,
+} from '#renderer/platform/live/index.ts'
+import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { afterChange, keptOrder, moved } from './order.ts'
 
 /** A context that stands on the rail. */

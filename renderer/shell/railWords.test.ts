@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
+import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import { tileWords } from './railWords.ts'
 
 const entry = { id: 'eu', name: 'eu' } as ContextEntry

@@ -1,5 +1,5 @@
-import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
-import type { Meaning } from '../ui/index.ts'
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 
 /** How a context stands, for its tile. */
 export interface TileWords {

@@ -1,12 +1,16 @@
-import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../shared/kube/index.ts'
-import { useDiscovery, useIsViewActive, useSessions } from '../live/index.ts'
-import { ResourceListView } from '../resources/index.ts'
-import type { Address } from '../routing/index.ts'
+import { ResourceListView } from '#renderer/features/resources/index.ts'
+import { useDiscovery, useIsViewActive, useSessions } from '#renderer/platform/live/index.ts'
+import type { Address } from '#renderer/routing/index.ts'
+import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 
-const LogsPanel = lazyView(async () => (await import('../logs/index.ts')).LogsPanel)
-const AdmissionTab = lazyView(async () => (await import('../admission/index.ts')).AdmissionTab)
-const ObjectView = lazyView(async () => (await import('../resources/object/index.ts')).ObjectView)
+const LogsPanel = lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsPanel)
+const AdmissionTab = lazyView(
+  async () => (await import('#renderer/features/admission/index.ts')).AdmissionTab,
+)
+const ObjectView = lazyView(
+  async () => (await import('#renderer/features/resources/object/index.ts')).ObjectView,
+)
 
 export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
   return (

@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import type { Settings } from '../../shared/ipc/index.ts'
-import { type ContextId, ownValue } from '../../shared/kube/index.ts'
-import { withoutLinkedFilters } from '../resources/index.ts'
-import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announce } from '#renderer/components/ui/index.ts'
+import { withoutLinkedFilters } from '#renderer/features/resources/index.ts'
+import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '#renderer/routing/index.ts'
+import type { Settings } from '#shared/ipc/index.ts'
+import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import {
   type ContextTabs,
   closeOthers,

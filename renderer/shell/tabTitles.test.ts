@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ResourceInfo } from '../../shared/kube/index.ts'
-import { plainQuestion } from '../routing/index.ts'
+import { plainQuestion } from '#renderer/routing/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ambiguousGroup, listDetail, tracedName } from './tabTitles.ts'
 
 it.each([

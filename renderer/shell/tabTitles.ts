@@ -1,6 +1,6 @@
-import type { LogTarget } from '../../shared/ipc/index.ts'
-import type { ContextId, Resource, ResourceInfo } from '../../shared/kube/index.ts'
-import type { AdmissionQuestion, ComparePlace, ExplorerPlace } from '../routing/index.ts'
+import type { AdmissionQuestion, ComparePlace, ExplorerPlace } from '#renderer/routing/index.ts'
+import type { LogTarget } from '#shared/ipc/index.ts'
+import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
 
 export function findKind(kinds: readonly ResourceInfo[], resource: Resource): ResourceInfo | undefined {
   return kinds.find(kind => kind.group === resource.group && kind.resource === resource.resource)

@@ -1,4 +1,4 @@
-import { identityOf, parseAddress } from '../routing/index.ts'
+import { identityOf, parseAddress } from '#renderer/routing/index.ts'
 import { moved } from './order.ts'
 
 /** The tabs of one context. */

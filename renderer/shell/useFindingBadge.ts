@@ -1,6 +1,6 @@
-import type { ContextId } from '../../shared/kube/index.ts'
-import { useFindings } from '../live/index.ts'
-import { useProblems } from '../problems/index.ts'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { useFindings } from '#renderer/platform/live/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { type FindingBadge, worstOf } from './findingBadge.ts'
 
 /** The badge of Findings in the sidebar. It starts with the background checks, so that the first view loads first. */

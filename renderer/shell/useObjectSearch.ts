@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { SearchHit, SearchResults } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { currentContexts, useContextLabels, useStream } from '../live/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
+import { currentContexts, useContextLabels, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { SearchHit, SearchResults } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
 import { joinParts } from './tabTitles.ts'
 

@@ -1,10 +1,11 @@
 import { useMemo } from 'react'
-import { findDenials, isMalfunction, looksLikeError, maxErrorLength } from '../../shared/admission/index.ts'
-import { type ContextCauses, problemsOf } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { useContextLabels, useSessions, useStream } from '../live/index.ts'
-import { useProblems } from '../problems/index.ts'
-import { addressOf, navigate } from '../routing/index.ts'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { useContextLabels, useSessions, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
+import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
+import { type ContextCauses, problemsOf } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
 
 interface PastedError {

@@ -1,6 +1,6 @@
-import type { ContextId } from '../../shared/kube/index.ts'
-import { useDiscovery, useStream } from '../live/index.ts'
-import { parseAddress } from '../routing/index.ts'
+import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
+import { parseAddress } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { type TabTitle, viewOf } from './viewRegistry.ts'
 
 /** Returns a function that gives the tab title for an address. */

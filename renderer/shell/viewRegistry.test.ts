@@ -1,6 +1,13 @@
 import { MapIcon } from 'lucide-react'
 import { expect, it, vi } from 'vitest'
-import { addressOf, contextRoute, formatAddress, identityOf, parseAddress, routes } from '../routing/index.ts'
+import {
+  addressOf,
+  contextRoute,
+  formatAddress,
+  identityOf,
+  parseAddress,
+  routes,
+} from '#renderer/routing/index.ts'
 import { actionItems } from './actions.ts'
 import { lazyView } from './lazyView.tsx'
 import { defaultAddress, navViews, registerView, viewOf } from './viewRegistry.ts'

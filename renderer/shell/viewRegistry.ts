@@ -1,7 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
 import type { FunctionComponent } from 'react'
-import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
-import { addressOf, type Route, registerRoute } from '../routing/index.ts'
+import { addressOf, type Route, registerRoute } from '#renderer/routing/index.ts'
+import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface TabTitle {
   readonly title: string

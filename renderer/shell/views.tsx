@@ -14,9 +14,9 @@ import {
   Waypoints,
   Webhook,
 } from 'lucide-react'
-import { pluralOf } from '../../shared/kube/index.ts'
-import { ContextsView, showDoor } from '../contexts/index.ts'
-import { type AdmissionQuestion, routes } from '../routing/index.ts'
+import { ContextsView, showDoor } from '#renderer/features/contexts/index.ts'
+import { type AdmissionQuestion, routes } from '#renderer/routing/index.ts'
+import { pluralOf } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
 import { ListOfKind, ObjectPage } from './resourceViews.tsx'
@@ -39,19 +39,19 @@ registerView(routes.overview, {
   title: 'Overview',
   nav: overview,
   keywords: ['dashboard', 'health', 'summary', 'problems'],
-  component: lazyView(async () => (await import('../overview/index.ts')).OverviewView),
+  component: lazyView(async () => (await import('#renderer/features/overview/index.ts')).OverviewView),
 })
 registerView(routes.events, {
   title: 'Events',
   nav: overview,
   keywords: ['warnings', 'ev'],
-  component: lazyView(async () => (await import('../usage/index.ts')).EventsView),
+  component: lazyView(async () => (await import('#renderer/features/events/EventsView.tsx')).EventsView),
 })
 registerView(routes.usage, {
   title: 'Usage',
   nav: overview,
   keywords: ['top', 'metrics', 'cpu', 'memory', 'requests'],
-  component: lazyView(async () => (await import('../usage/index.ts')).UsageView),
+  component: lazyView(async () => (await import('#renderer/features/usage/UsageView.tsx')).UsageView),
 })
 
 registerView(routes.map, {
@@ -59,14 +59,14 @@ registerView(routes.map, {
   nav: { group: 'top', title: 'Map', icon: Network },
   keywords: ['graph', 'topology', 'applications', 'tree'],
   tabTitle: ({ namespace }) => ({ detail: namespace ?? '' }),
-  component: lazyView(async () => (await import('../resources/map/index.ts')).MapView),
+  component: lazyView(async () => (await import('#renderer/features/resources/map/index.ts')).MapView),
 })
 registerView(routes.helm, {
   title: 'Helm releases',
   nav: { group: 'Resources', title: 'Helm releases', icon: Package },
   keywords: ['chart', 'upgrade'],
   tabTitle: ({ name }) => (name === '' ? {} : { title: name, detail: 'Helm release' }),
-  component: lazyView(async () => (await import('../helm/index.ts')).HelmView),
+  component: lazyView(async () => (await import('#renderer/features/helm/index.ts')).HelmView),
 })
 
 const policies: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
@@ -74,15 +74,15 @@ registerView(routes.policies, {
   title: 'Policies',
   nav: policies,
   keywords: ['policy', 'bindings'],
-  component: lazyView(async () => (await import('../admission/index.ts')).PoliciesView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PoliciesView),
 })
 registerView(routes.coverage, {
   title: 'Coverage',
   nav: policies,
   keywords: ['namespaces', 'exempt', 'enforced', 'matrix'],
-  component: lazyView(async () => (await import('../admission/index.ts')).CoverageView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).CoverageView),
 })
-const AuditView = lazyView(async () => (await import('../admission/index.ts')).AuditView)
+const AuditView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).AuditView)
 registerView(routes.audit, {
   title: 'Violations',
   nav: policies,
@@ -95,20 +95,20 @@ registerView(routes.scratchpad, {
   nav: policies,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
   tabTitle: ({ scratch }) => ({ detail: scratch.from.replace(/^\w+\//, '') }),
-  component: lazyView(async () => (await import('../admission/index.ts')).ScratchpadView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ScratchpadView),
 })
 registerView(routes.fleet, {
   title: 'Clusters',
   nav: policies,
   keywords: ['fleet', 'compare policies', 'drift'],
-  component: lazyView(async () => (await import('../admission/index.ts')).FleetView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FleetView),
 })
 
 registerView(routes.webhooks, {
   title: 'Webhooks',
   nav: { group: 'Policy', title: 'Webhooks', icon: Webhook },
   keywords: ['webhook'],
-  component: lazyView(async () => (await import('../admission/index.ts')).WebhooksView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).WebhooksView),
 })
 
 const trace = {
@@ -116,7 +116,7 @@ const trace = {
   nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
   keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
   tabTitle: ({ question }: { readonly question: AdmissionQuestion }) => ({ detail: tracedName(question) }),
-  component: lazyView(async () => (await import('../admission/index.ts')).TraceView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
 }
 registerView(routes.whatif, trace)
 registerView(routes.pipeline, { ...trace, isAlias: true })
@@ -125,20 +125,20 @@ registerView(routes.findings, {
   title: 'Findings',
   nav: { group: 'Policy', title: 'Findings', icon: TriangleAlert, badge: FindingsBadge },
   keywords: ['problems', 'risks', 'lint'],
-  component: lazyView(async () => (await import('../admission/index.ts')).FindingsView),
+  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FindingsView),
 })
 
 registerView(routes.access, {
   title: 'Access',
   nav: { group: 'Policy', title: 'Access', icon: KeyRound },
   keywords: ['rbac', 'who can', 'can-i', 'permissions', 'escalation', 'flow control'],
-  component: lazyView(async () => (await import('../access/index.ts')).AccessView),
+  component: lazyView(async () => (await import('#renderer/features/access/index.ts')).AccessView),
 })
 registerView(routes.network, {
   title: 'Network',
   nav: { group: 'Policy', title: 'Network', icon: Waypoints },
   keywords: ['reachability', 'connections', 'can reach', 'firewall'],
-  component: lazyView(async () => (await import('../network/index.ts')).NetworkView),
+  component: lazyView(async () => (await import('#renderer/features/network/index.ts')).NetworkView),
 })
 
 registerView(routes.explorer, {
@@ -146,10 +146,10 @@ registerView(routes.explorer, {
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
   tabTitle: ({ place }) => ({ detail: explorerDetail(place) }),
-  component: lazyView(async () => (await import('../explorer/index.ts')).ExplorerView),
+  component: lazyView(async () => (await import('#renderer/features/explorer/index.ts')).ExplorerView),
 })
 
-const CompareView = lazyView(async () => (await import('../compare/index.ts')).CompareView)
+const CompareView = lazyView(async () => (await import('#renderer/features/compare/index.ts')).CompareView)
 registerView(routes.compare, {
   title: 'Compare',
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
@@ -163,13 +163,13 @@ registerView(routes.drafts, {
   title: 'Drafts',
   nav: changes,
   keywords: ['changes', 'edit', 'unsaved'],
-  component: lazyView(async () => (await import('../writes/index.ts')).DraftsView),
+  component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).DraftsView),
 })
 registerView(routes.journal, {
   title: 'History',
   nav: changes,
   keywords: ['changes', 'change history', 'undo', 'journal'],
-  component: lazyView(async () => (await import('../writes/index.ts')).JournalView),
+  component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).JournalView),
 })
 
 registerView(routes.list, {
@@ -197,9 +197,9 @@ registerView(routes.object, {
 registerView(routes.logs, {
   title: 'Logs',
   tabTitle: ({ place }) => ({ title: logTitle(place.target), detail: 'logs' }),
-  component: lazyView(async () => (await import('../logs/index.ts')).LogsView),
+  component: lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView),
 })
-const EditView = lazyView(async () => (await import('../writes/index.ts')).EditView)
+const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)
 registerView(routes.edit, {
   title: 'Draft',
   keepsTab: true,
@@ -211,12 +211,12 @@ registerView(routes.edit, {
 })
 
 registerView(routes.contexts, { title: 'Contexts', component: ContextsView })
-const SettingsView = lazyView(async () => (await import('../settings/index.ts')).SettingsView)
+const SettingsView = lazyView(async () => (await import('#renderer/features/settings/index.ts')).SettingsView)
 registerView(routes.settings, {
   title: 'Settings',
   component: ({ section }) => <SettingsView section={section} onDoor={showDoor} />,
 })
 registerView(routes.diagnostics, {
   title: 'Diagnostics',
-  component: lazyView(async () => (await import('../diagnostics/index.ts')).DiagnosticsView),
+  component: lazyView(async () => (await import('#renderer/features/diagnostics/index.ts')).DiagnosticsView),
 })

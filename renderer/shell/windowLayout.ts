@@ -1,9 +1,9 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
-import { layoutOf, type WindowLayout } from '../../shared/ipc/index.ts'
-import { engine } from '../bridge/index.ts'
-import { useSettings, useSettingsProblem, useStream } from '../live/index.ts'
-import { announceError } from '../ui/index.ts'
+import { announceError } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useSettings, useSettingsProblem, useStream } from '#renderer/platform/live/index.ts'
+import { layoutOf, type WindowLayout } from '#shared/ipc/index.ts'
 import { LayoutGuard } from './layoutGuard.ts'
 
 const windowIndex = create<number | null>()(() => null)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { evaluateOn, outcome, plainEnvironment } from '#test/support/cel.ts'
 import { types } from './check/types.ts'
-import { evaluateOn, outcome, plainEnvironment } from './testing.ts'
 
 const object = { replicas: 7, name: 'web', list: [3, 1, 2], nothing: null }
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { reportBudget } from '../../test/support/budget.ts'
-import { evaluateOn, plainEnvironment } from './testing.ts'
+import { reportBudget } from '#test/support/budget.ts'
+import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
 
 const nested = (times: number, around: (inside: string) => string, leaf: string): string => {
   let text = leaf

@@ -6,7 +6,7 @@ import {
   isScalar,
   keyOfItem,
   type PathElement,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import type { Change } from './changes.ts'
 import { guessedDefaults } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'

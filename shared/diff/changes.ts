@@ -1,4 +1,4 @@
-import type { FieldPath, PathElement } from '../kube/index.ts'
+import type { FieldPath, PathElement } from '#shared/kube/index.ts'
 import type { DiffItem, DiffNode } from './compare.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { isMapping, type PathElement } from '../kube/index.ts'
+import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
 import { canonical, isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'

@@ -1,4 +1,4 @@
-import { type KubeObject, ownValue, type Resource } from '../kube/index.ts'
+import { type KubeObject, ownValue, type Resource } from '#shared/kube/index.ts'
 import { compare, type DiffNode } from './compare.ts'
 import { defaultsOfKind } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'

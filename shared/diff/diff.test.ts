@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatPath, type KubeObject } from '../kube/index.ts'
+import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { applyChanges } from './apply.ts'
 import { type Change, changesOf } from './changes.ts'
 import { compare } from './compare.ts'

@@ -1,4 +1,4 @@
-import { isMapping, isScalar, ownValue } from '../kube/index.ts'
+import { isMapping, isScalar, ownValue } from '#shared/kube/index.ts'
 import { guessedDefaults } from './pairing.ts'
 
 /** One step of a path that is left out: whether it means a field (by name) or an item (by index). */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatPath } from '../kube/index.ts'
+import { formatPath } from '#shared/kube/index.ts'
 import { applyChanges } from './apply.ts'
 import { changesOf } from './changes.ts'
 import { compare } from './compare.ts'

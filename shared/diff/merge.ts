@@ -5,7 +5,7 @@ import {
   isMapping,
   ownValue,
   type PathElement,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'

@@ -1,4 +1,4 @@
-import { isMapping, isScalar, type KubeObject, quantityNumber } from '../kube/index.ts'
+import { isMapping, isScalar, type KubeObject, quantityNumber } from '#shared/kube/index.ts'
 import type { Shape } from './shape.ts'
 import { presentNames } from './yaml.ts'
 

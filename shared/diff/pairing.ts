@@ -1,4 +1,4 @@
-import { elementKey, isMapping, isScalar, keyOfItem, type PathElement } from '../kube/index.ts'
+import { elementKey, isMapping, isScalar, keyOfItem, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
 import { canonical } from './normal.ts'
 import type { ListPairing } from './shape.ts'

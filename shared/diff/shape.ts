@@ -1,4 +1,4 @@
-import { type Fields, isMapping, isScalar, type Scalar } from '../kube/index.ts'
+import { type Fields, isMapping, isScalar, type Scalar } from '#shared/kube/index.ts'
 
 /** How the items of two lists belong together. */
 export type ListPairing =

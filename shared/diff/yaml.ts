@@ -1,4 +1,4 @@
-import { isMapping } from '../kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import { quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'
 
 /** Where a line belongs, from the inside out: cheap to keep for every line of a large object. */

@@ -1,16 +1,11 @@
-import type { Subject } from '../cel/kubernetes/index.ts'
-import type { SourceNote } from '../kube/index.ts'
-import type {
-  AccessRequest,
-  BindingProblem,
-  EscalationPath,
-  FlowSchemaRow,
-  Grant,
-  NearGrant,
-  RbacSubject,
-  ScopedRule,
-  SubjectGrants,
-} from '../rbac/index.ts'
+import type { SourceNote } from '#shared/kube/index.ts'
+import type { BindingProblem } from '#shared/rbac/bindingChecks.ts'
+import type { EscalationPath } from '#shared/rbac/escalation.ts'
+import type { FlowSchemaRow } from '#shared/rbac/flowControl.ts'
+import type { Grant, SubjectGrants } from '#shared/rbac/model.ts'
+import type { NearGrant, ScopedRule } from '#shared/rbac/permissions.ts'
+import type { Subject } from '#shared/rbac/request.ts'
+import type { AccessRequest, RbacSubject } from '#shared/rbac/subjects.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 

@@ -1,17 +1,14 @@
-import type { AuditGroup, AuditTotals, EngineAudit } from '../admission/audit/index.ts'
-import type { PolicyCatalog } from '../admission/catalog/index.ts'
-import type { FindingsView } from '../admission/findings/index.ts'
-import type { WebhookTest } from '../admission/health/index.ts'
-import type {
-  BackendHealth,
-  BackendInventory,
-  PolicyInventory,
-  Trace,
-  WebhookInventory,
-} from '../admission/index.ts'
-import type { EvaluatedExpression } from '../admission/scratch/index.ts'
-import type { KnownFunction } from '../cel/kubernetes/index.ts'
-import type { AppErrorBody } from '../errors/index.ts'
+import type { WebhookTest } from '#shared/admission/health/types.ts'
+import type { BackendHealth, BackendInventory } from '#shared/admission/inventory/backendHealth.ts'
+import type { PolicyInventory } from '#shared/admission/inventory/policyInventory.ts'
+import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import type { KnownFunction } from '#shared/cel/kubernetes/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
+import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type { FindingsView } from '#shared/policy/findings/view.ts'
+import type { EvaluatedExpression } from '#shared/policy/playground/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
 

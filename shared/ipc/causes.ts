@@ -1,5 +1,5 @@
-import type { LinkedObject } from '../kinds/index.ts'
-import { type ContextId, longest, type ObjectRef } from '../kube/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import { type ContextId, longest, type ObjectRef } from '#shared/kube/index.ts'
 import type { AccessQuery } from './access.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'

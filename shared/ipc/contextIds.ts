@@ -1,4 +1,4 @@
-import type { ContextId } from '../kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import type { ContextEntry } from './contexts.ts'
 
 type Identified = Pick<ContextEntry, 'id' | 'aliases'>

@@ -1,5 +1,5 @@
-import type { AppErrorKind } from '../errors/index.ts'
-import type { ContextId } from '../kube/index.ts'
+import type { AppErrorKind } from '#shared/errors/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 import type { WatchFallback } from './tables.ts'

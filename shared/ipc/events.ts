@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'
 import { contextId, nothing, z } from './schemas.ts'

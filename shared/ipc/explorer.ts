@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 import type { Plan } from './writes.ts'

@@ -1,7 +1,7 @@
-import type { DiffRow } from '../diff/index.ts'
-import type { AppErrorBody } from '../errors/index.ts'
-import type { Failure, Health } from '../kinds/index.ts'
-import { longest, type ObjectRef } from '../kube/index.ts'
+import type { DiffRow } from '#shared/diff/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Failure, Health } from '#shared/kinds/index.ts'
+import { longest, type ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 

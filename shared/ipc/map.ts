@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import type {
   Application,
   Cause,
@@ -8,8 +8,8 @@ import type {
   Health,
   HealthState,
   LinkedObject,
-} from '../kinds/index.ts'
-import { longest, type ObjectRef } from '../kube/index.ts'
+} from '#shared/kinds/index.ts'
+import { longest, type ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 

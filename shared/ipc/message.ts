@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 
 /** Renderer to main. Ids are chosen by the renderer and unique within a connection. */
 export type Request =

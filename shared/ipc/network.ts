@@ -1,12 +1,8 @@
-import type { SourceNote } from '../kube/index.ts'
-import type {
-  Connection,
-  NamespaceMatrix,
-  NetworkAnswer,
-  NetworkProblem,
-  NetworkRef,
-  Reach,
-} from '../network/index.ts'
+import type { SourceNote } from '#shared/kube/index.ts'
+import type { NetworkProblem } from '#shared/network/checks.ts'
+import type { Connection, NamespaceMatrix, Reach } from '#shared/network/connections.ts'
+import type { NetworkAnswer } from '#shared/network/question.ts'
+import type { NetworkRef } from '#shared/network/refs.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'
 

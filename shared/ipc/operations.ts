@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { method } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
 import type { Consequence, Plan } from './writes.ts'

@@ -1,5 +1,5 @@
-import type { AppErrorBody } from '../errors/index.ts'
-import type { ObjectRef, Resource } from '../kube/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import type { Meaning } from './meaning.ts'
 import { contextId, nothing, z } from './schemas.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { longest } from '../kube/index.ts'
+import { longest } from '#shared/kube/index.ts'
 
 // The page's policy forbids code made from text; zod would otherwise compile its parsers.
 z.config({ jitless: true })

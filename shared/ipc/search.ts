@@ -1,4 +1,4 @@
-import { type ContextId, longest, type Resource } from '../kube/index.ts'
+import { type ContextId, longest, type Resource } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'
 

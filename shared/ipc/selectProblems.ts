@@ -1,5 +1,5 @@
 /** Separate from the schemas, which the renderer must not load. */
-import type { LinkedObject } from '../kinds/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
 import type { ClusterProblem, ClusterProblems } from './map.ts'
 
 export function affectsNamespace({ namespaces }: ClusterProblem, namespace: string): boolean {

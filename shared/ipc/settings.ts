@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import { method, stateStream } from './define.ts'
 import { nothing, objectRef, z } from './schemas.ts'
 

@@ -1,4 +1,4 @@
-import type { ContextId } from '../kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { nothing, z } from './schemas.ts'
 

@@ -1,6 +1,6 @@
-import type { AppErrorBody } from '../errors/index.ts'
-import type { Health } from '../kinds/index.ts'
-import type { ContextId, ObjectRef, Resource } from '../kube/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Health } from '#shared/kinds/index.ts'
+import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
 

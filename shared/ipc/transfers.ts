@@ -1,5 +1,5 @@
-import type { AppErrorBody } from '../errors/index.ts'
-import type { ContextId } from '../kube/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 

@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import { historyRanges } from './choices.ts'
 import { method, stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'

@@ -1,4 +1,5 @@
-import type { AuditChange, AuditEffect, OwnerRow } from '../admission/audit/index.ts'
+import type { OwnerRow } from '#shared/policy/audit/owners.ts'
+import type { AuditChange, AuditEffect } from '#shared/policy/audit/types.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 

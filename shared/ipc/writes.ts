@@ -1,6 +1,6 @@
-import type { PodOutlook } from '../admission/index.ts'
-import type { AppErrorBody } from '../errors/index.ts'
-import type { ContextId, FieldPath, KubeObject, ObjectRef } from '../kube/index.ts'
+import type { PodOutlook } from '#shared/admission/trace/headline.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 

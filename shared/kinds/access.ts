@@ -1,4 +1,4 @@
-import { type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { kinds, kindsIn, named, namespaceOf, type Reference } from './lookup.ts'
 
 const group = 'rbac.authorization.k8s.io'

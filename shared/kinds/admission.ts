@@ -1,4 +1,4 @@
-import { at, isMapping, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, isMapping, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
 /** One object named by another, by kind, since that is how objects name each other. */
 export interface NamedObject {

@@ -1,5 +1,5 @@
 /** Which application an object belongs to, and which objects Argo CD and Flux manage. */
-import { at, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '../kube/index.ts'
+import { at, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { Application } from './graphTypes.ts'
 import { named, namespaceOf, type Reference } from './lookup.ts'
 

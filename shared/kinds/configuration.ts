@@ -1,4 +1,4 @@
-import { at, type KubeObject, parseApiVersion, textAt } from '../kube/index.ts'
+import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { callsOfConfiguration, policyOfBinding } from './admission.ts'
 import { kinds, kindsIn, named, type Reference, selectorAt } from './lookup.ts'
 

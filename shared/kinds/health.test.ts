@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   conditionMeaning,
   healthLabel,

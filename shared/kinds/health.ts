@@ -1,5 +1,5 @@
 /** Health for every view: `healthOf` for objects and `rowHealthOf` for Table rows. The two must agree. */
-import { at, type KubeObject, parseApiVersion, textAt } from '../kube/index.ts'
+import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { generalHealth } from './healthGeneral.ts'
 import { overrideFor } from './healthOverrides.ts'
 import { explained, health } from './healthRules.ts'

@@ -1,5 +1,5 @@
 /** The health rules of built-in kinds other than workloads. */
-import { at, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { conditionOf, explained, hasStatus, health, noStatus } from './healthRules.ts'
 import type { Health, HealthState } from './types.ts'
 

@@ -12,7 +12,7 @@ import {
   numberOf,
   stringOf,
   textAt,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { explained, hasStatus, health, statusOf } from './healthRules.ts'
 import { classifyWords, polarityOf, type WordClass } from './healthWords.ts'
 import type { Health, HealthState } from './types.ts'

@@ -1,5 +1,5 @@
 /** Corrections to the general rules for widely used projects. */
-import { at, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { generalHealth, waiting } from './healthGeneral.ts'
 import { conditionOf, explained, health } from './healthRules.ts'
 import type { KindName } from './lookup.ts'

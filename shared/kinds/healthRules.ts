@@ -1,6 +1,6 @@
 /** Building blocks for health rules, and the rules of built-in workloads. Views call `health.ts` instead. */
-import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '../kube/index.ts'
-import { truncate } from '../words/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
 import { summarizePod } from './podStatus.ts'
 import type { CellText, Health, HealthState } from './types.ts'
 

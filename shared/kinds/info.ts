@@ -1,4 +1,10 @@
-import { at, type KubeObject, parseApiVersion, type ResourceInfo, resourceOfKind } from '../kube/index.ts'
+import {
+  at,
+  type KubeObject,
+  parseApiVersion,
+  type ResourceInfo,
+  resourceOfKind,
+} from '#shared/kube/index.ts'
 import type { KindName, Reference } from './lookup.ts'
 import { constraintEntry, constraintGroup } from './policyEngines.ts'
 import { registry } from './registry.ts'

@@ -5,7 +5,7 @@ import {
   type LabelSelector,
   labelSelectorOf,
   textsAt,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import type { EdgeType } from './graphTypes.ts'
 
 /** A kind in whichever version the server prefers. */

@@ -1,4 +1,4 @@
-import { type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { argoApplication } from './applications.ts'
 
 /** The deployment tool that manages an object. */

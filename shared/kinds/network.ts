@@ -1,4 +1,4 @@
-import { at, type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { kinds, kindsIn, mapSelector, named, namespaceOf, type Reference, selectedPods } from './lookup.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'

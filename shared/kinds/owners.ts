@@ -5,7 +5,7 @@ import {
   type OwnerReference,
   parseApiVersion,
   textAt,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import type { KindName } from './lookup.ts'
 
 export interface Owner {

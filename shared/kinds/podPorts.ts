@@ -1,4 +1,4 @@
-import { at, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
 /** A port that a container declares. Nothing says that it is listened on, nor that others are not. */
 export interface PodPort {

@@ -1,4 +1,4 @@
-import { at, hasCondition, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, hasCondition, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { ActionId } from './types.ts'
 
 export interface PodSummary {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { healthOf } from './health.ts'
 import { referencesOf } from './info.ts'
 

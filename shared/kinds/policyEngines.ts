@@ -1,5 +1,5 @@
 /** Registry entries for Kyverno and Gatekeeper. Generated native policies are found by their owner references. */
-import { at, type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { explained, health } from './healthRules.ts'
 import { kindsIn, named, namespaceOf, type Reference } from './lookup.ts'
 import type { Health, KindEntry } from './types.ts'

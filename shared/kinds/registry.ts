@@ -1,4 +1,4 @@
-import { at, textAt } from '../kube/index.ts'
+import { at, textAt } from '#shared/kube/index.ts'
 import { bindingReferences, roleBindingKinds } from './access.ts'
 import { argoReferences, fluxReferences } from './applications.ts'
 import {

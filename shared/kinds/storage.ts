@@ -1,4 +1,4 @@
-import { type KubeObject, textAt } from '../kube/index.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { kinds, named, type Reference } from './lookup.ts'
 
 /** The volume of a bound PVC, or the StorageClass that an unbound one waits for. */

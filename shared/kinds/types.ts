@@ -1,4 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { KindName, Reference } from './lookup.ts'
 
 /** The sidebar's groups of built-in kinds, in order. */

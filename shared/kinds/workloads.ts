@@ -1,4 +1,4 @@
-import { at, type KubeObject, listAt, parseApiVersion, textAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { type KindName, kinds, kindsIn, named, namespaceOf, type Reference, type Relation } from './lookup.ts'
 
 /** The built-in kinds that have a Pod spec. */

@@ -1,4 +1,4 @@
-import { type AppErrorBody, isNotInDump } from '../errors/index.ts'
+import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
 import type { KubeObject } from './object.ts'
 
 /**

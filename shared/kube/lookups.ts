@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import { gapOf, type Known } from './known.ts'
 import { identityOf } from './meta.ts'
 import type { KubeObject } from './object.ts'

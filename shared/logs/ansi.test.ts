@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { nearestColor, plainLine } from './index.ts'
+import { plainLine } from './ansi.ts'
+import { nearestColor } from './palette.ts'
 
 const esc = '\u001b'
 

@@ -1,4 +1,4 @@
-import type { LogSpan } from '../ipc/index.ts'
+import type { LogSpan } from '#shared/ipc/index.ts'
 import { Sequences } from './sequences.ts'
 import { plainStyle, type Style, spanOf, styleAfter } from './style.ts'
 

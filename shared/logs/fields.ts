@@ -1,4 +1,4 @@
-import { isMapping } from '../kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 
 export interface FieldBounds {
   /** Members that are taken up, counted over all depths. */

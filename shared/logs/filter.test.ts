@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../errors/index.ts'
-import type { LogFilter } from '../ipc/index.ts'
-import { ContextLines, compileFilter, compileSearch, jsonFields } from './index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { LogFilter } from '#shared/ipc/index.ts'
+import { ContextLines } from './contextLines.ts'
+import { jsonFields } from './fields.ts'
+import { compileFilter, compileSearch } from './filter.ts'
 
 const empty: LogFilter = {
   text: '',

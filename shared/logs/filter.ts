@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js'
-import { AppError } from '../errors/index.ts'
-import type { LogFilter, LogLevelName, LogSearch } from '../ipc/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { LogFilter, LogLevelName, LogSearch } from '#shared/ipc/index.ts'
 import { fieldOf } from './fields.ts'
 
 /** Whether a text is met. Linear in the text, whatever the pattern. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { levelOf } from './index.ts'
+import { levelOf } from './levels.ts'
 
 it.each([
   ['I0102 15:04:05.000000       1 main.go:1] text', 'info'],

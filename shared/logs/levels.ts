@@ -1,4 +1,4 @@
-import type { LogLevelName } from '../ipc/index.ts'
+import type { LogLevelName } from '#shared/ipc/index.ts'
 
 const words: ReadonlyMap<string, LogLevelName> = new Map<string, LogLevelName>([
   ...(['trace', 'trc', 'finest', 'finer'] as const).map(word => [word, 'trace'] as const),

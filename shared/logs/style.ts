@@ -1,4 +1,4 @@
-import type { LogSpan } from '../ipc/index.ts'
+import type { LogSpan } from '#shared/ipc/index.ts'
 import { nearestColor, nearestOf256 } from './palette.ts'
 
 /** How characters look from some place on; null for a colour that is not set. */

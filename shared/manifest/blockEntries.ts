@@ -1,4 +1,4 @@
-import { doubleQuoted, yamlKey, yamlLines } from '../diff/index.ts'
+import { doubleQuoted, yamlKey, yamlLines } from '#shared/diff/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import type { Addition, ChangingPart, EditOwner, PlacedItem } from './parts.ts'
 

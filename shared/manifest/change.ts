@@ -1,5 +1,5 @@
-import { compare, type DiffNode, type Shape } from '../diff/index.ts'
-import { type Fields, isMapping } from '../kube/index.ts'
+import { compare, type DiffNode, type Shape } from '#shared/diff/index.ts'
+import { type Fields, isMapping } from '#shared/kube/index.ts'
 import { BlockEntries } from './blockEntries.ts'
 import { FlowEntries } from './flowEntries.ts'
 import type { LineIndex } from './lines.ts'

@@ -1,9 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compare } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
-import { applyEdits, decodeText, editsFor, encodeText, parseManifest, rangeOf } from './index.ts'
+import { compare } from '#shared/diff/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
+import { applyEdits } from './applyEdits.ts'
+import { editsFor } from './edits.ts'
+import { decodeText, encodeText } from './encoding.ts'
+import { parseManifest } from './parse.ts'
+import { rangeOf } from './place.ts'
 
 const shared = process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared')
 const folder = path.join(shared, 'corpus')

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
-import { applyEdits, editsFor, parseManifest, rangeOf } from './index.ts'
+import { applyEdits } from './applyEdits.ts'
+import { editsFor } from './edits.ts'
+import { parseManifest } from './parse.ts'
+import { rangeOf } from './place.ts'
 
 type Changed = Record<string, unknown> & { [name: string]: never }
 

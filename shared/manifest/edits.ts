@@ -1,5 +1,5 @@
-import { compare, type Shape, unknownShape } from '../diff/index.ts'
-import { AppError } from '../errors/index.ts'
+import { compare, type Shape, unknownShape } from '#shared/diff/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import { TextChange } from './change.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'

@@ -1,4 +1,4 @@
-import { isMapping } from '../kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import { isList } from './lists.ts'
 
 /** Fields of built-in kinds that lead to embedded metadata. */

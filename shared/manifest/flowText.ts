@@ -1,5 +1,5 @@
-import { doubleQuoted, maxImplicitKeyLength, yamlKey, yamlScalar } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
+import { doubleQuoted, maxImplicitKeyLength, yamlKey, yamlScalar } from '#shared/diff/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 
 /** A value in flow style on one line; texts always in double quotes, so that JSON stays JSON. */
 export function flowText(value: unknown, hasQuotedKeys: boolean): string {

@@ -1,5 +1,5 @@
-import type { DiffItem, DiffNode } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
+import type { DiffItem, DiffNode } from '#shared/diff/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import type { Additions } from './mapParts.ts'
 import type { Addition } from './parts.ts'
 

@@ -1,4 +1,4 @@
-import { isMapping, type KubeObject } from '../kube/index.ts'
+import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
 /** An object of a text and where it stands in it. */
 export interface ManifestObject {

@@ -1,5 +1,5 @@
-import { compare } from '../diff/index.ts'
-import { type Fields, isMapping } from '../kube/index.ts'
+import { compare } from '#shared/diff/index.ts'
+import { type Fields, isMapping } from '#shared/kube/index.ts'
 import type { Addition } from './parts.ts'
 import type { MapEntry, MapNode, TreeNode } from './tree.ts'
 

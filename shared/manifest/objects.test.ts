@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest'
-import { applyEdits, editsFor, manifestLimits, parseManifest, positionOf, readObjects } from './index.ts'
+import { applyEdits } from './applyEdits.ts'
+import { editsFor } from './edits.ts'
+import { manifestLimits } from './limits.ts'
+import { readObjects } from './objects.ts'
+import { parseManifest } from './parse.ts'
+import { positionOf } from './place.ts'
 
 const stream = `# a comment
 metadata:

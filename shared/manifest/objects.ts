@@ -1,4 +1,4 @@
-import { isMapping } from '../kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { listItems } from './lists.ts'
 import { type Fragment, notAnObject, parseText } from './parse.ts'

@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest'
-import { printYaml } from '../diff/index.ts'
-import {
-  applyEdits,
-  decodeText,
-  encodeText,
-  expandLists,
-  type ManifestProblem,
-  parseManifest,
-} from './index.ts'
+import { printYaml } from '#shared/diff/index.ts'
+import { applyEdits } from './applyEdits.ts'
+import { decodeText, encodeText } from './encoding.ts'
+import { expandLists } from './lists.ts'
+import { parseManifest } from './parse.ts'
+import type { ManifestProblem } from './problems.ts'
 
 /** Field 9 of the reports: as PowerShell, Windows editors and old tools write it. */
 const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'

@@ -1,4 +1,4 @@
-import { formatPath, type KubeObject } from '../kube/index.ts'
+import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { checkObject, checkTree } from './checks.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { Budget, LimitError } from './limits.ts'

@@ -1,4 +1,4 @@
-import { doubleQuoted, yamlLines } from '../diff/index.ts'
+import { doubleQuoted, yamlLines } from '#shared/diff/index.ts'
 import { flowText } from './flowText.ts'
 import type { EditOwner, Slot } from './parts.ts'
 import type { TreeDocument, TreeNode } from './tree.ts'

@@ -1,4 +1,4 @@
-import { doubleQuoted, quotedString, yamlScalar } from '../diff/index.ts'
+import { doubleQuoted, quotedString, yamlScalar } from '#shared/diff/index.ts'
 import { readValues } from './objects.ts'
 import { plainScalar } from './scalars.ts'
 import { segmentsRewritten } from './segments.ts'

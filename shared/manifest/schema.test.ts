@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { schemaProblems } from './index.ts'
+import { schemaProblems } from './schemaProblems.ts'
 
 const schema = {
   root: 'Thing',

@@ -1,5 +1,5 @@
-import { dereference, type SchemaSet } from '../diff/index.ts'
-import { type Fields, isMapping, stringOf } from '../kube/index.ts'
+import { dereference, type SchemaSet } from '#shared/diff/index.ts'
+import { type Fields, isMapping, stringOf } from '#shared/kube/index.ts'
 
 /** What a schema says of one place. */
 export interface SchemaPlace {

@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js'
-import { isMapping } from '../kube/index.ts'
-import { counted, truncate } from '../words/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
+import { counted, truncate } from '#shared/text/index.ts'
 import { isNear } from './near.ts'
 import type { ProblemList } from './problems.ts'
 import type { SchemaPlace } from './schema.ts'

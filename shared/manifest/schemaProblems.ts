@@ -1,4 +1,4 @@
-import type { SchemaSet } from '../diff/index.ts'
+import type { SchemaSet } from '#shared/diff/index.ts'
 import { readText } from './parse.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import { schemaRoot } from './schema.ts'

@@ -1,4 +1,4 @@
-import { parseAddress, printAddress } from '../cel/kubernetes/index.ts'
+import { parseAddress, printAddress } from '#shared/ip/address.ts'
 import { pairsOf, type Ranges, unionAll } from './ranges.ts'
 
 /** IPv6 addresses follow IPv4 on the number line. The gap keeps a range within one family. */

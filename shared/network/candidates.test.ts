@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { candidateTargets } from './candidates.ts'
-import { externalPeers, NetworkModel, namespaceMatrix, reachOf, sharesNode, workloadFacts } from './index.ts'
+import { externalPeers, namespaceMatrix, reachOf, sharesNode } from './connections.ts'
+import { NetworkModel } from './model.ts'
+import { workloadFacts } from './workloads.ts'
 
 const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index)
 const app = (index: number) => ({ matchLabels: { app: `app${index}` } })

@@ -1,5 +1,5 @@
 /** Finds network policies that probably do not do what their author meant. */
-import { at, listAt, textAt } from '../kube/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { portsOf } from './decide.ts'
 import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy, PeerSelector } from './policies.ts'

@@ -1,5 +1,5 @@
 /** Decides whether network policies certainly keep a proxy from reaching a Service. */
-import { at, type KubeObject, listAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { allowedPeers } from './checks.ts'
 import type { NetworkModel } from './model.ts'
 import type { Direction } from './policies.ts'

@@ -1,4 +1,4 @@
-import type { LabelSelector, Labels } from '../kube/index.ts'
+import type { LabelSelector, Labels } from '#shared/kube/index.ts'
 import { type Endpoint, matchPeer, no } from './matching.ts'
 import type { PeerSelector, Tier } from './policies.ts'
 

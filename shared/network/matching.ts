@@ -1,4 +1,4 @@
-import { type Labels, matchesLabels } from '../kube/index.ts'
+import { type Labels, matchesLabels } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6, privateAddresses } from './addresses.ts'
 import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
 import { covers, intersect, overlaps, type Ranges } from './ranges.ts'

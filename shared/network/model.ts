@@ -1,5 +1,5 @@
-import { type KindName, kindOf } from '../kinds/index.ts'
-import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '../kube/index.ts'
+import { type KindName, kindOf } from '#shared/kinds/index.ts'
+import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
 import { type AppliedPolicy, decide, type Outcome, possibleSteps, type Step } from './decide.ts'
 import { EndpointIndex } from './endpointIndex.ts'

@@ -1,18 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { toCidrs } from './addresses.ts'
-import {
-  changedConnections,
-  explain,
-  findTargets,
-  formatPorts,
-  NetworkModel,
-  namespaceMatrix,
-  networkProblems,
-  parseBlock,
-  portRange,
-  workloadFacts,
-} from './index.ts'
+import { parseBlock, toCidrs } from './addresses.ts'
+import { networkProblems } from './checks.ts'
+import { changedConnections, namespaceMatrix } from './connections.ts'
+import { NetworkModel } from './model.ts'
+import { formatPorts, portRange } from './ports.ts'
+import { explain, findTargets } from './question.ts'
 import { intersect, subtract, union } from './ranges.ts'
+import { workloadFacts } from './workloads.ts'
 
 const object = (apiVersion: string, kind: string, id: string, rest: object) => {
   const [name = '', namespace] = id.split('/').reverse()

@@ -10,7 +10,7 @@ import {
   numberAt,
   stringOf,
   textAt,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { parseBlock } from './addresses.ts'
 import { allPorts, portRange, protocols } from './ports.ts'
 import { type Ranges, subtract, unionAll } from './ranges.ts'

@@ -1,5 +1,13 @@
 /** Answers "can A reach B on this port?", with the deciding rules. */
-import { at, type KubeObject, type LabelSelector, listAt, stringOf, textAt, textsAt } from '../kube/index.ts'
+import {
+  at,
+  type KubeObject,
+  type LabelSelector,
+  listAt,
+  stringOf,
+  textAt,
+  textsAt,
+} from '#shared/kube/index.ts'
 import { parseBlock, toCidrs } from './addresses.ts'
 import type { PeerRef } from './connections.ts'
 import type { Step } from './decide.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface NetworkRef {
   readonly apiVersion: string

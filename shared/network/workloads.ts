@@ -1,5 +1,5 @@
-import { kindInfo, kindOf } from '../kinds/index.ts'
-import { at, type KubeObject, type Labels, listAt, numberAt, textAt, textsAt } from '../kube/index.ts'
+import { kindInfo, kindOf } from '#shared/kinds/index.ts'
+import { at, type KubeObject, type Labels, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
 import { parseBlock } from './addresses.ts'
 import { portRange } from './ports.ts'
 import { type Ranges, union, unionAll } from './ranges.ts'

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { defaultPrinter, findFirst, parseJsonPath, printerOf } from './index.ts'
+import { findFirst, parseJsonPath } from './jsonPath.ts'
+import { defaultPrinter, printerOf } from './printer.ts'
 
 const object = {
   apiVersion: 'example.com/v1',

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { findFirst, type JsonPath, parseJsonPath } from './jsonPath.ts'
 
 /** `spec.versions[].additionalPrinterColumns[]` of a CustomResourceDefinition. */

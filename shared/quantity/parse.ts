@@ -1,4 +1,4 @@
-import { type Amount, parseAmount, roundedUp } from '../cel/kubernetes/index.ts'
+import { type Amount, parseAmount, roundedUp } from './quantity.ts'
 
 /** Nobody’s amount is longer, and the arithmetic of what is takes time. */
 const longest = 1000

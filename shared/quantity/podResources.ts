@@ -1,6 +1,6 @@
-import type { JsonObject } from '../cel/kubernetes/index.ts'
-import { isSet, objectOf, objectsAt, ownValue, textAt } from '../kube/index.ts'
-import { type Amounts, addLists, amountsAt, compareAmounts, count, maxLists } from './resourceList.ts'
+import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
+import { compareScaled as compareAmounts } from './quantity.ts'
+import { type Amounts, addLists, amountsAt, count, maxLists } from './resourceList.ts'
 
 export type RequestsOrLimits = 'requests' | 'limits'
 

@@ -1,4 +1,4 @@
-import { fieldsOf, listOf, stringOf } from '../kube/index.ts'
+import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
 /** The class of a Pod whose quantities are canonical. Source: kubernetes, pkg/apis/core/helper/qos. */
 export function qualityOfService(pod: {

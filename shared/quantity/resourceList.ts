@@ -1,15 +1,12 @@
+import { type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
 import {
   type Amount,
   addAmounts,
-  compareAmounts,
+  compareScaled as compareAmounts,
   integerAmount,
-  type JsonObject,
   negated,
   parseAmount,
-} from '../cel/kubernetes/index.ts'
-import { objectOf, ownValue } from '../kube/index.ts'
-
-export { type Amount, compareAmounts, printAmount } from '../cel/kubernetes/index.ts'
+} from './quantity.ts'
 
 /** Quantities by the name of their resource, as a ResourceList. */
 export type Amounts = ReadonlyMap<string, Amount>

@@ -1,23 +1,19 @@
-import type {
-  AuthorizationAnswer,
-  AuthorizationLookup,
-  AuthorizationQuestion,
-  Subject,
-} from '../cel/kubernetes/index.ts'
-import type { AppErrorBody } from '../errors/index.ts'
-import type { KubeObject, ObjectSource } from '../kube/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
   type Fields,
   type FoundObjects,
   fieldsOf,
   identityOf,
   isMapping,
+  type KubeObject,
   type LookedFor,
   listObjects,
   listOf,
+  type ObjectSource,
   stringOf,
   stringsOf,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
+import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 
 const rbacKind = (kind: string): LookedFor => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })

@@ -1,8 +1,9 @@
 /** Compares the permissions of subjects in two states of a cluster. */
-import type { Subject } from '../cel/kubernetes/index.ts'
+
 import { brokenDown, ruleCovers } from './heldRules.ts'
 import { type AccessModel, type Binding, type BoundRule, masters } from './model.ts'
 import { maxPermissions, permissionCount } from './permissions.ts'
+import type { Subject } from './request.ts'
 import { identityOfSubject, type RbacSubject, subjectKey } from './subjects.ts'
 
 type Rules = readonly BoundRule[]

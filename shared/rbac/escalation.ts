@@ -1,5 +1,5 @@
 /** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
-import { newestMinor } from '../kube/index.ts'
+import { newestMinor } from '#shared/kube/index.ts'
 import type { AccountUse, EscalationContext } from './escalationRules.ts'
 import { type Escalator, Escalators } from './escalators.ts'
 import { type AccessModel, type Binding, findGrant, type Grant, masters } from './model.ts'

@@ -1,7 +1,8 @@
 /** Indexes the subjects that have a sensitive permission, so that a search tries few of them on each target. */
-import type { Subject } from '../cel/kubernetes/index.ts'
+
 import { type EscalationContext, type EscalationRule, escalationRules } from './escalationRules.ts'
 import type { AccessModel, Binding } from './model.ts'
+import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import { identityOfSubject, type RbacSubject, subjectKey, subjectKeysOf } from './subjects.ts'
 

@@ -1,6 +1,7 @@
 /** Classifies a request as API Priority and Fairness does. Source: apiserver, pkg/util/flowcontrol/rule.go. */
-import type { Subject } from '../cel/kubernetes/index.ts'
-import { at, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+
+import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import type { Subject } from './request.ts'
 import { type AccessRequest, userSubject } from './subjects.ts'
 
 export interface FlowSchemaRow {

@@ -1,9 +1,3 @@
-import type {
-  AuthorizationAnswer,
-  AuthorizationLookup,
-  AuthorizationQuestion,
-  Subject,
-} from '../cel/kubernetes/index.ts'
 import {
   compareNames,
   type Fields,
@@ -15,7 +9,7 @@ import {
   type NotKnown,
   type ObjectSource,
   stringOf,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import {
   clusterRoleBindings,
   clusterRoles,
@@ -24,6 +18,7 @@ import {
   roles,
   subjectOf,
 } from './authorize.ts'
+import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
 
 /** All rules that a user has in a namespace; of the cluster where that is empty. */

@@ -1,18 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../kube/index.ts'
-import {
-  AccessModel,
-  accessRequest,
-  bindingProblems,
-  changedPermissions,
-  escalationPaths,
-  identityOfSubject,
-  minimalGrant,
-  nearestGrants,
-  permissionsOf,
-  rulesOf,
-  userSubject,
-} from './index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { bindingProblems } from './bindingChecks.ts'
+import { changedPermissions } from './changes.ts'
+import { escalationPaths } from './escalation.ts'
+import { AccessModel } from './model.ts'
+import { minimalGrant, nearestGrants, permissionsOf, rulesOf } from './permissions.ts'
+import { accessRequest, identityOfSubject, userSubject } from './subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const role = (name: string, rest: object, labels = {}): KubeObject => ({

@@ -1,4 +1,3 @@
-import type { Subject } from '../cel/kubernetes/index.ts'
 import {
   at,
   isEqual,
@@ -9,8 +8,9 @@ import {
   listAt,
   matchesLabels,
   textAt,
-} from '../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { ruleAllows } from './authorize.ts'
+import type { Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
 import {
   type AccessRequest,

@@ -1,8 +1,9 @@
 /** What a subject can do, as single permissions that can be listed and compared. */
-import type { Subject } from '../cel/kubernetes/index.ts'
-import type { KubeObject } from '../kube/index.ts'
+
+import type { KubeObject } from '#shared/kube/index.ts'
 import { brokenDown } from './heldRules.ts'
 import { type AccessModel, allows, type Binding, type Grant, grantOf, masters } from './model.ts'
+import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
 

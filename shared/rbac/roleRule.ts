@@ -1,4 +1,4 @@
-import { fieldsOf, listOf, stringsOf } from '../kube/index.ts'
+import { fieldsOf, listOf, stringsOf } from '#shared/kube/index.ts'
 
 /** One rule of a role. */
 export interface RoleRule {

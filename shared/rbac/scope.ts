@@ -1,4 +1,4 @@
-import type { ResourceInfo } from '../kube/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { AccessRequest } from './subjects.ts'
 
 /** Cluster-scoped resources that RBAC knows but discovery does not list. */

@@ -1,5 +1,5 @@
-import type { AuthorizationQuestion, Subject } from '../cel/kubernetes/index.ts'
-import { serviceAccountOf, serviceAccountUsername, withImplicitGroups } from '../kube/index.ts'
+import { serviceAccountOf, serviceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
+import type { AuthorizationQuestion, Subject } from './request.ts'
 
 /** A subject of a binding. Only a ServiceAccount has a namespace. */
 export interface RbacSubject {

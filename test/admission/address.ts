@@ -1,4 +1,4 @@
-import type { KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 
 /** A place of the API: a resource, in it perhaps an object, of that perhaps a part. */
 export interface Place {

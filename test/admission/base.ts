@@ -1,4 +1,4 @@
-import { apiVersionOf } from '../../shared/kube/index.ts'
+import { apiVersionOf } from '#shared/kube/index.ts'
 import { pathOf } from './address.ts'
 import { fieldsOf } from './json.ts'
 import type { Base } from './recording.ts'

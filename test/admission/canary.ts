@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { pathOf } from './address.ts'
 import { fieldsOf } from './json.ts'
 import type { ApiServer, ServerAnswer } from './server.ts'

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../cluster/harness/index.ts'
 
 /** What is held to be true of admission, in requests and what the server does with them. */

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
-import { PolicyCompiler } from '../../shared/cel/kubernetes/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import { PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { caseFolder } from '../live/celCases.ts'
 import { readKubernetesCases } from '../live/celKubernetes.ts'
 import { isSoak } from '../support/soak.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { CorpusObject } from './corpus.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 

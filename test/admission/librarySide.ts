@@ -1,14 +1,13 @@
-import { authorizationStep } from '../../shared/admission/gates/index.ts'
-import {
-  type Trace,
-  type TraceRequest,
-  traceRequest,
-  type WebhookAnswer,
-  type WebhookCall,
-  type World,
-} from '../../shared/admission/trace/index.ts'
-import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
-import type { GroupVersionKind } from '../../shared/kube/index.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
+import { authorizationStep } from '#shared/apiserver/plugins/authorization.ts'
+import type {
+  Trace,
+  TraceRequest,
+  WebhookAnswer,
+  WebhookCall,
+  World,
+} from '#shared/apiserver/request/types.ts'
+import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import type { CaseRequest } from './case.ts'
 import type { Observed, ObservedCall } from './expectation.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { pathOf, placeOf } from './address.ts'
 import { readDocuments } from './base.ts'

@@ -1,5 +1,5 @@
-import type { World } from '../../shared/admission/trace/index.ts'
-import { declareSchema, PolicyCompiler, providerOf, readSchema } from '../../shared/cel/kubernetes/index.ts'
+import type { World } from '#shared/apiserver/request/types.ts'
+import { declareSchema, PolicyCompiler, providerOf, readSchema } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
 /** A validating policy with the `status` that checking its types comes to; anything else as it is. */

@@ -1,5 +1,5 @@
 /** Unusual and invalid webhook responses. Each is sent to the API server and compared with the prediction. */
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../cluster/harness/index.ts'
 import { type AdmissionCase, hookAuthority, hookUrl, type Variant } from './case.ts'
 

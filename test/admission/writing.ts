@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { customResources, pathOf, placeOf } from './address.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 import type { ApiServer, ServerAnswer } from './server.ts'

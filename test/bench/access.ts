@@ -1,11 +1,8 @@
-import { accessEffects } from '../../main/access/changes.ts'
-import {
-  AccessModel,
-  accessRequest,
-  escalationPaths,
-  minimalGrant,
-  userSubject,
-} from '../../shared/rbac/index.ts'
+import { accessEffects } from '#main/features/access/changes.ts'
+import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { AccessModel } from '#shared/rbac/model.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { escalationCluster, roleEdit } from './accessObjects.ts'
 import { percentile, report } from './figures.ts'
 

@@ -1,6 +1,7 @@
 /** Generated roles and bindings for the access benchmark. */
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { accessRequest, identityOfSubject, minimalGrant, userSubject } from '../../shared/rbac/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const readVerbs = ['get', 'list', 'watch']

@@ -1,5 +1,6 @@
-import { policyInventory, webhookInventory } from '../../shared/admission/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import { policyInventory } from '#shared/admission/inventory/policyInventory.ts'
+import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { reportSpread } from './figures.ts'
 
 const group = 'admissionregistration.k8s.io/v1'

@@ -1,5 +1,5 @@
-import { Authority } from '../../main/session/fixture/certificates.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { Authority } from '../support/session/certificates.ts'
 import type { Placed } from './objects.ts'
 
 const group = 'admissionregistration.k8s.io'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { objectOf, type Placed, podBelow } from './objects.ts'
 
 const { namespace } = podBelow

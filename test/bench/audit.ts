@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { AuditView, TraceView } from '../../shared/ipc/index.ts'
+import type { AuditView, TraceView } from '#shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'

@@ -9,11 +9,11 @@ import { connect, createServer as createForwarder, type Server, type Socket } fr
 import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import { parse } from 'yaml'
-import type { SnapshotStore } from '../../main/simulator/store/index.ts'
-import { startBench } from '../../main/snapshot/bench.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { admissionObjects } from './admissionObjects.ts'
 import { applicationObjects } from './applications.ts'
+import { startBench } from './changingCluster.ts'
 import { definitionsIn, ownedObjects, podBelow, podMetrics } from './objects.ts'
 
 const { values } = parseArgs({

@@ -1,4 +1,6 @@
-import { compileSearch, levelOf, plainLine } from '../../shared/logs/index.ts'
+import { plainLine } from '#shared/logs/ansi.ts'
+import { compileSearch } from '#shared/logs/filter.ts'
+import { levelOf } from '#shared/logs/levels.ts'
 import { report } from './figures.ts'
 
 type Work = (size: number) => unknown

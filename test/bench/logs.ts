@@ -1,4 +1,4 @@
-import type { LogFilter, PodLogFrame } from '../../shared/ipc/index.ts'
+import type { LogFilter, PodLogFrame } from '#shared/ipc/index.ts'
 import { connectClient } from '../client/index.ts'
 import { startCluster } from '../cluster/harness/index.ts'
 import { counter, endView, type Following, makePod, objectTarget, openLog } from '../live/logsStream.ts'

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { manifestLimits } from '../../shared/manifest/index.ts'
+import { manifestLimits } from '#shared/manifest/limits.ts'
 import { costOfCommand } from './cost.ts'
 import { report } from './figures.ts'
 import { configMap } from './oversizedInputs.ts'

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import type { ResourceMap } from '../../shared/ipc/index.ts'
+import type { ResourceMap } from '#shared/ipc/index.ts'
 import { mapOptions, startProduct } from '../live/running.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'

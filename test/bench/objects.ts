@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface Placed {
   readonly resource: { readonly group: string; readonly resource: string }

@@ -2,7 +2,7 @@
 import { linkSync, mkdirSync, writeFileSync } from 'node:fs'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { findOpa } from '../../main/opa/program.ts'
+import { findOpa } from '#main/platform/opa/program.ts'
 import { connectClient } from '../client/index.ts'
 import { startApp } from '../e2e/app.ts'
 import { type Cost, costOfCommand, costSoFar } from './cost.ts'

@@ -3,7 +3,7 @@ import { truncate, writeFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { pack } from 'tar-stream'
-import { tarOf, zipOf } from '../../main/snapshot/reading/underTest.ts'
+import { tarOf, zipOf } from '../support/snapshotReader.ts'
 import { configMap } from './oversizedInputs.ts'
 
 const gigabyte = 2 ** 30

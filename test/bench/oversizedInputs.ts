@@ -1,6 +1,6 @@
 /** Input beyond each documented limit, with the message that must refuse it. */
 import { gzipSync } from 'node:zlib'
-import { tarOf, tgzOf, zipOf } from '../../main/snapshot/reading/underTest.ts'
+import { tarOf, tgzOf, zipOf } from '../support/snapshotReader.ts'
 
 type Input = readonly [make: () => string | Buffer | Promise<Buffer>, message: RegExp]
 

@@ -1,6 +1,6 @@
 /** Search over 50,000 objects in 150 kinds on the real control plane, compared with kubectl. */
 import { Agent, request } from 'undici'
-import { mapAtOnce } from '../../shared/flow/index.ts'
+import { mapAtOnce } from '#shared/async/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { report, reportSpread } from './figures.ts'

@@ -1,10 +1,7 @@
-import {
-  CompiledPolicies,
-  type TraceRequest,
-  traceRequest,
-  type World,
-} from '../../shared/admission/trace/index.ts'
-import { type KubeObject, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
+import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import { percentile, report } from './figures.ts'
 
 const group = 'admissionregistration.k8s.io/v1'

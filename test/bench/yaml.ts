@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { changesOf, compare, diffLines, foldUnchanged, yamlLines } from '../../shared/diff/index.ts'
+import { changesOf, compare, diffLines, foldUnchanged, yamlLines } from '#shared/diff/index.ts'
 import { largeDefinition } from './corpus.ts'
 import { reportSpread } from './figures.ts'
 

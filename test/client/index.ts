@@ -3,7 +3,7 @@
  * and benches that measure the engine through its own front door.
  */
 import { WebSocket } from 'ws'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import {
   type Contract,
   encode,
@@ -16,7 +16,7 @@ import {
   type StreamName,
   type UpdateOf,
   type ValueOf,
-} from '../../shared/ipc/index.ts'
+} from '#shared/ipc/index.ts'
 
 export interface OpenStream<S extends StreamName> {
   /** Latest value, or null before the first. */

@@ -1,4 +1,4 @@
-import type { Row, TableFrame } from '../../shared/ipc/index.ts'
+import type { Row, TableFrame } from '#shared/ipc/index.ts'
 
 /** Joins the frames of one view as the renderer does: known rows by key, the window in order. */
 export class TableReceiver {

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 const created = '2026-01-01T00:00:00Z'

@@ -1,6 +1,6 @@
 /** Finds overlapping controls, sideways scrolling and stray characters on the current screen. */
 import type { Page } from '@playwright/test'
-import { hiddenCharacters } from '../../shared/kube/index.ts'
+import { hiddenCharacters } from '#shared/kube/index.ts'
 
 /** Control characters, and what stands in for them. The Enter key's ↵ is allowed in key hints. */
 const stray = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`

@@ -1,6 +1,6 @@
 /** The Access view and the impact of RBAC changes, on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { AccessQuery, OpenState } from '../../shared/ipc/index.ts'
+import type { AccessQuery, OpenState } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { apply, startWriting, type WritingEngine } from './writesEngine.ts'

@@ -1,20 +1,19 @@
 /** Compares who-can, escalation paths and flow control with the real API server. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { at, type KubeObject, textAt } from '../../shared/kube/index.ts'
+import { at, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { escalationRules } from '#shared/rbac/escalationRules.ts'
+import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
+import { AccessModel } from '#shared/rbac/model.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
 import {
-  AccessModel,
   type AccessRequest,
   accessRequest,
-  classifyRequest,
-  escalationPaths,
-  escalationRules,
   identityOfSubject,
-  minimalGrant,
-  orderFlowSchemas,
   type RbacSubject,
   subjectKey,
   userSubject,
-} from '../../shared/rbac/index.ts'
+} from '#shared/rbac/subjects.ts'
 import { ApiServer } from '../admission/server.ts'
 import { inParallel, until } from '../admission/writing.ts'
 import type { Cluster } from '../cluster/harness/index.ts'

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { readManifest } from '../../main/admission/trace/manifest.ts'
+import { readManifest } from '#main/features/admission/trace/manifest.ts'
 import { readBase } from '../admission/base.ts'
 import {
   asServed,

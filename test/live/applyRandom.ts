@@ -1,5 +1,5 @@
 /** Random configurations of several kinds, and who writes them. */
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Draw } from './patchRandom.ts'
 
 export const namespace = 'apply'

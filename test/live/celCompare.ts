@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
-import { typeText } from '../../shared/cel/check/types.ts'
-import type { Compiled, Evaluation } from '../../shared/cel/environment.ts'
-import { printDouble } from '../../shared/cel/values/numbers.ts'
+import { typeText } from '#shared/cel/check/types.ts'
+import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
+import { printDouble } from '#shared/cel/values/numbers.ts'
 import {
   CelError,
   DurationValue,
@@ -13,7 +13,7 @@ import {
   typeNameOf,
   UintValue,
   type Value,
-} from '../../shared/cel/values/value.ts'
+} from '#shared/cel/values/value.ts'
 import { runOracle } from './oracleCache.ts'
 
 /** What becomes of an expression, as the oracle writes it (test/cluster/cel). */

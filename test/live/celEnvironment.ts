@@ -1,13 +1,9 @@
-import { types } from '../../shared/cel/check/types.ts'
-import { type Compiled, Environment, type Evaluation } from '../../shared/cel/environment.ts'
-import {
-  admissionStructs,
-  namespaceType,
-  providerOf,
-  requestType,
-} from '../../shared/cel/kubernetes/structs.ts'
-import { authorizerType, kubernetesLibraries } from '../../shared/cel/libraries/index.ts'
-import { fromJson } from '../../shared/cel/values/json.ts'
+import { types } from '#shared/cel/check/types.ts'
+import { type Compiled, Environment, type Evaluation } from '#shared/cel/environment.ts'
+import { admissionStructs, namespaceType, providerOf, requestType } from '#shared/cel/kubernetes/structs.ts'
+import { authorizerType } from '#shared/cel/libraries/authorizer.ts'
+import { kubernetesLibraries } from '#shared/cel/libraries/index.ts'
+import { fromJson } from '#shared/cel/values/json.ts'
 
 const variables = new Map([
   ['object', types.dyn],

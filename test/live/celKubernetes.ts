@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Compiled, Evaluation } from '../../shared/cel/environment.ts'
+import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
 import {
   EvaluationGroup,
   namespaceJson,
@@ -8,9 +8,9 @@ import {
   type RequestAttributes,
   RuleCompiler,
   requestJson,
-} from '../../shared/cel/kubernetes/index.ts'
-import type { AuthorizationAnswer, AuthorizationQuestion } from '../../shared/cel/libraries/index.ts'
-import { CelError } from '../../shared/cel/values/value.ts'
+} from '#shared/cel/kubernetes/index.ts'
+import { CelError } from '#shared/cel/values/value.ts'
+import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { caseFolder } from './celCases.ts'
 import { type Answer, differences, ownAnswer } from './celCompare.ts'
 import { runOracle } from './oracleCache.ts'

@@ -1,6 +1,6 @@
 /** Expressions of the case files in policies of a real server: what it says of them, and what the library does. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { readBase } from '../admission/base.ts'
 import { awaitEffect } from '../admission/canary.ts'
 import { compiles, expressionsInPolicies, policiesOf, thingFor } from '../admission/celPolicies.ts'

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { builtInKinds, convertBuiltIn, withDefaults } from '../../shared/admission/defaults/index.ts'
-import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { builtInKinds } from '#shared/apiserver/defaults/table.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { reportBudget } from '../support/budget.ts'
 import { isSoak } from '../support/soak.ts'
 import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
@@ -17,7 +19,7 @@ import { runOracle } from './oracleCache.ts'
  * to compare with.
  */
 const binary = oraclePath('defaults')
-const generated = join(import.meta.dirname, '../../shared/admission/defaults/builtIn.gen.json')
+const generated = join(import.meta.dirname, '../../shared/apiserver/defaults/builtIn.gen.json')
 
 const patience = 300_000
 const seed = Number(process.env.DEFAULTS_SEED ?? 20_260_101)

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
-import { sampleObjects } from '../../main/sample/index.ts'
-import { isBuiltIn } from '../../shared/admission/defaults/index.ts'
+import { sampleObjects } from '#main/offline/sample/index.ts'
+import { isBuiltIn } from '#shared/apiserver/defaults/decode.ts'
 import { sharedFolder } from '../support/sharedFolder.ts'
 import { type DefaultsQuestion, kindOf } from './defaultsOracle.ts'
 

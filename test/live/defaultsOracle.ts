@@ -1,5 +1,4 @@
-import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
-import type { GroupVersionKind } from '../../shared/kube/index.ts'
+import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import { runOracle } from './oracleCache.ts'
 
 /** An object to decode, and the version to convert it to where one is given. */

@@ -1,4 +1,4 @@
-import { builtInKinds, type GoType, structNameOf, structOf } from '../../shared/admission/defaults/table.ts'
+import { builtInKinds, type GoType, structNameOf, structOf } from '#shared/apiserver/defaults/table.ts'
 import { randomOf } from './celRandom.ts'
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json }

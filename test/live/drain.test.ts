@@ -1,8 +1,8 @@
 /** Draining a node: what will not move is said before, budgets are respected, and what is held is told. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Operation, Plan, Run } from '../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 

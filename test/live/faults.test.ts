@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { SourcePhase } from '../../shared/ipc/index.ts'
+import type { SourcePhase } from '#shared/ipc/index.ts'
 import {
   type Cluster,
   type Fault,

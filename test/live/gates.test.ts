@@ -1,17 +1,13 @@
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { withDefaults } from '../../shared/admission/defaults/index.ts'
-import {
-  authorize,
-  type Gate,
-  lastGates,
-  mutatingGates,
-  validatingGates,
-} from '../../shared/admission/gates/index.ts'
-import { requestOf, worldOf } from '../../shared/admission/gates/world.fixture.ts'
-import type { TraceRequest, World } from '../../shared/admission/trace/index.ts'
-import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { authorize } from '#shared/apiserver/plugins/authorization.ts'
+import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
+import type { Gate } from '#shared/apiserver/plugins/gate.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { requestOf, worldOf } from '../support/admission/pluginCluster.ts'
 import { figure } from './figures.ts'
 
 /** Gates against a real server: what it makes of a dry run, and in which words it refuses one. */

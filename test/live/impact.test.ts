@@ -1,7 +1,7 @@
 /** The impact of planned changes, on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Impact, Operation, Plan } from '../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../shared/kube/index.ts'
+import type { Impact, Operation, Plan } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { eventually } from './operationsEngine.ts'

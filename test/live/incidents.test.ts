@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { ClusterProblem, ClusterProblems } from '../../shared/ipc/index.ts'
+import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, runHelm } from '../support/realistic/index.ts'
 import { warmCli } from '../support/warmCli.ts'

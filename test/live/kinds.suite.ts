@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { kindInfo, resourceInfo, starterManifest } from '../../shared/kinds/index.ts'
+import { kindInfo, resourceInfo, starterManifest } from '#shared/kinds/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { type Running, startProduct, viewOf } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'

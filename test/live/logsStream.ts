@@ -1,12 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type {
-  LogFilter,
-  LogOptions,
-  LogTarget,
-  LogView,
-  PodLogFrame,
-  PodLogLine,
-} from '../../shared/ipc/index.ts'
+import type { LogFilter, LogOptions, LogTarget, LogView, PodLogFrame, PodLogLine } from '#shared/ipc/index.ts'
 import type { Client, OpenStream } from '../client/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 

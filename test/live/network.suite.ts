@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { NetworkResult } from '../../shared/ipc/index.ts'
+import type { NetworkResult } from '#shared/ipc/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { startWriting } from './writesEngine.ts'
 

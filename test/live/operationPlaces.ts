@@ -1,5 +1,5 @@
 /** What every operation is filled in with, so that it can succeed, and what has to be there before. */
-import type { ApiCall, ApiOperationSummary } from '../../shared/ipc/index.ts'
+import type { ApiCall, ApiOperationSummary } from '#shared/ipc/index.ts'
 import { type Made, type Manifest, nameFor, objectFor } from './operationObjects.ts'
 
 export type Values = ApiCall['values']

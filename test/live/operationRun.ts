@@ -1,6 +1,6 @@
 /** Runs one operation of the explorer as the page does, and says what came of it. */
-import { AppError, isAppError } from '../../shared/errors/index.ts'
-import type { ApiCall, CallRoute, Handlers, OpenState } from '../../shared/ipc/index.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
+import type { ApiCall, CallRoute, Handlers, OpenState } from '#shared/ipc/index.ts'
 
 export interface Outcome {
   readonly route: CallRoute

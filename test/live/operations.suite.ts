@@ -1,8 +1,8 @@
 /** Every operation once, from its plan to what the server has afterwards. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Operation, Run } from '../../shared/ipc/index.ts'
-import { operation as operationForms } from '../../shared/ipc/operations.ts'
-import { at, type KubeObject, listAt, type ObjectRef, textAt } from '../../shared/kube/index.ts'
+import type { Operation, Run } from '#shared/ipc/index.ts'
+import { operation as operationForms } from '#shared/ipc/operations.ts'
+import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, engineOn, eventually } from './operationsEngine.ts'
 import { binary, operationObjects, signingRequests, texts, widget } from './operationsObjects.ts'

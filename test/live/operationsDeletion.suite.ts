@@ -1,7 +1,7 @@
 /** What is said to go with an object is what goes with it, and what holds a deletion is named. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { DeletionPreview, Operation, Plan } from '../../shared/ipc/index.ts'
-import { type ObjectRef, refKey } from '../../shared/kube/index.ts'
+import type { DeletionPreview, Operation, Plan } from '#shared/ipc/index.ts'
+import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, engineOn, eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { OperationType } from '../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import type { OperationType } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { type EngineUnderTest, engineOn } from './operationsEngine.ts'
 
 const signal = new AbortController().signal

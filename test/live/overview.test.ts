@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Overview, Tally } from '../../shared/ipc/index.ts'
+import type { Overview, Tally } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { type Running, startProduct } from './running.ts'
 

@@ -1,6 +1,6 @@
 /** Real errors from kubectl, Helm and the workload controllers lead to the rule that caused them. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { CauseTarget, DenialCause } from '../../shared/ipc/index.ts'
+import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { canInstallRealistic, upgradeRelease } from '../support/realistic/index.ts'
 import { namespaces, pastedErrorObjects } from './pastedErrorObjects.ts'

@@ -1,8 +1,10 @@
 /** Patches, merges and schemas of custom resources, held against the libraries of the server itself. */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { applyJsonPatch, mergeApplyConfiguration, sameJson } from '../../shared/admission/patch/index.ts'
-import { readDefinition } from '../../shared/admission/schema/index.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { mergeApplyConfiguration } from '#shared/apiserver/patch/apply.ts'
+import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
+import { readDefinition } from '#shared/apiserver/schema/definition.ts'
 import { anyDefinition, changed, valueUnder } from './customRandom.ts'
 import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'

@@ -1,17 +1,12 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { lastGates, mutatingGates, validatingGates } from '../../shared/admission/gates/index.ts'
-import {
-  checkedPod,
-  type LevelVersion,
-  readPolicy,
-  violations,
-  violationsInWords,
-} from '../../shared/admission/gates/podSecurity/index.ts'
-import { levelText } from '../../shared/admission/gates/podSecurity/levels.ts'
-import { requestOf, worldOf } from '../../shared/admission/gates/world.fixture.ts'
-import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
-import { decideByRbac } from '../../shared/rbac/index.ts'
+import { lastGates, mutatingGates, validatingGates } from '#shared/apiserver/plugins/chain.ts'
+import { violations, violationsInWords } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
+import { type LevelVersion, levelText, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import { checkedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
+import { decideByRbac } from '#shared/rbac/authorize.ts'
+import { requestOf, worldOf } from '../support/admission/pluginCluster.ts'
 import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'
 import { PodMaker } from './podRandom.ts'

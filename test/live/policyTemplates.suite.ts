@@ -1,7 +1,7 @@
 /** The real API server accepts every policy template, and each warns about bad objects only. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { policyTemplates, templateManifest } from '../../shared/admission/authoring/index.ts'
-import { checkExpressions, expressionGroups } from '../../shared/admission/scratch/index.ts'
+import { policyTemplates, templateManifest } from '#shared/policy/authoring/templates.ts'
+import { checkExpressions, expressionGroups } from '#shared/policy/playground/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { startWriting, type WritingEngine } from './writesEngine.ts'

@@ -2,8 +2,8 @@
  * What kubectl prints, taken apart, and the rows of a view held against it. Ages tick: such a cell is
  * right when it reads the same at some moment while kubectl was asked.
  */
-import type { Cell, Column, TableFrame } from '../../shared/ipc/index.ts'
-import { formatAge, parseAge, parseAgo } from '../../shared/kube/index.ts'
+import type { Cell, Column, TableFrame } from '#shared/ipc/index.ts'
+import { formatAge, parseAge, parseAgo } from '#shared/kube/index.ts'
 import type { OpenStream } from '../client/index.ts'
 import { TableReceiver } from '../client/table.ts'
 import type { Cluster } from '../cluster/harness/index.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { ClusterProblem } from '../../shared/ipc/index.ts'
+import type { ClusterProblem } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { namespace, plantedFailures, plantedRules } from './plantedFailures.ts'

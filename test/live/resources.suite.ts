@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Discovery, SourcePhase } from '../../shared/ipc/index.ts'
-import type { ResourceInfo } from '../../shared/kube/index.ts'
+import type { Discovery, SourcePhase } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { referenceOperations } from './apiReference.ts'
 import { figure } from './figures.ts'

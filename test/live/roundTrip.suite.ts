@@ -6,17 +6,14 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { readManifests } from '../../main/writes/index.ts'
-import type { PlanStep } from '../../shared/ipc/index.ts'
-import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
-import {
-  applyEdits,
-  decodeText,
-  editsFor,
-  encodeText,
-  parseManifest,
-  rangeOf,
-} from '../../shared/manifest/index.ts'
+import { readManifests } from '#main/features/writes/text/folders.ts'
+import type { PlanStep } from '#shared/ipc/index.ts'
+import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { applyEdits } from '#shared/manifest/applyEdits.ts'
+import { editsFor } from '#shared/manifest/edits.ts'
+import { decodeText, encodeText } from '#shared/manifest/encoding.ts'
+import { parseManifest } from '#shared/manifest/parse.ts'
+import { rangeOf } from '#shared/manifest/place.ts'
 import { corpusFolder, corpusObjects, refusedFile } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writing.ts'
 import type { Cluster } from '../cluster/harness/index.ts'

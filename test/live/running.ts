@@ -3,8 +3,8 @@
  * through its own protocol.
  */
 
-import type { ContextEntry, MapOptions, SourcePhase, TableFrame } from '../../shared/ipc/index.ts'
-import type { Resource } from '../../shared/kube/index.ts'
+import type { ContextEntry, MapOptions, SourcePhase, TableFrame } from '#shared/ipc/index.ts'
+import type { Resource } from '#shared/kube/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type ClusterOptions, startCluster } from '../cluster/harness/index.ts'
 import { type App, type AppOptions, startApp } from '../e2e/app.ts'

@@ -1,5 +1,5 @@
-import { sampleObjects } from '../../main/sample/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import { sampleObjects } from '#main/offline/sample/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 

@@ -1,5 +1,5 @@
 /** Terminals of a running engine, as tests use them. */
-import type { Terminal, TerminalTarget } from '../../shared/ipc/index.ts'
+import type { Terminal, TerminalTarget } from '#shared/ipc/index.ts'
 import type { Client } from '../client/index.ts'
 
 export interface TerminalUnderTest {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { ClusterUsage } from '../../shared/ipc/index.ts'
+import type { ClusterUsage } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
 import { type FakePrometheus, serveMetrics, setMetrics, startPrometheus } from './metricsOnCluster.ts'

@@ -1,4 +1,4 @@
-import { isMapping, type Json, type JsonObject } from '../../shared/kube/index.ts'
+import { isMapping, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { randomOf } from './celRandom.ts'
 
 /** Random one-field mistakes in manifests. Nothing here knows a kind or a validation rule. */

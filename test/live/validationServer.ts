@@ -1,6 +1,5 @@
-import { traceRequest } from '../../shared/admission/trace/traceRequest.ts'
-import type { SchemaKnown, Trace, TraceRequest, World } from '../../shared/admission/trace/types.ts'
-import { namespaceNamed, requestOf, worldOf } from '../../shared/admission/trace/world.fixture.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
+import type { SchemaKnown, Trace, TraceRequest, World } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
   at,
@@ -10,8 +9,9 @@ import {
   objectOf,
   type ResourceInfo,
   textAt,
-} from '../../shared/kube/index.ts'
+} from '#shared/kube/index.ts'
 import type { ApiServer } from '../admission/server.ts'
+import { namespaceNamed, requestOf, worldOf } from '../support/admission/traceCluster.ts'
 
 export interface Cause {
   readonly field: string

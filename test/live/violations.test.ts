@@ -1,6 +1,6 @@
 /** Reports, constraint status, the audit of engine policies and their impact, on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Impact, OpenState, ViolationsView } from '../../shared/ipc/index.ts'
+import type { Impact, OpenState, ViolationsView } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
 import { eventually } from './operationsEngine.ts'

@@ -1,7 +1,7 @@
 /** Watches on a real API server behind proxies that buffer, filter or delay them. */
 import { spawn } from 'node:child_process'
 import { beforeAll, describe, it, type TestContext } from 'vitest'
-import type { TableFrame, WatchFallback } from '../../shared/ipc/index.ts'
+import type { TableFrame, WatchFallback } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { rootCertificates } from 'node:tls'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import type { WebhookTest } from '../../shared/admission/health/index.ts'
+import type { WebhookTest } from '#shared/admission/health/types.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { type Running, startProduct } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'

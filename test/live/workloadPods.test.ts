@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { at, listAt, objectOf, textAt } from '../../shared/kube/index.ts'
+import { at, listAt, objectOf, textAt } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { plantedRules } from './plantedFailures.ts'

@@ -2,7 +2,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { ObjectRef } from '../../shared/kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'

@@ -1,9 +1,9 @@
 /** What is stored is what was written and shown: edits at random, decisions of conflicts, causes, order, and the way back. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { changesOf, compare, printYaml, withoutServerFields } from '../../shared/diff/index.ts'
-import type { Plan, Run } from '../../shared/ipc/index.ts'
-import type { KubeObject, ObjectRef } from '../../shared/kube/index.ts'
-import { applyEdits } from '../../shared/manifest/index.ts'
+import { changesOf, compare, printYaml, withoutServerFields } from '#shared/diff/index.ts'
+import type { Plan, Run } from '#shared/ipc/index.ts'
+import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import { applyEdits } from '#shared/manifest/applyEdits.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { kinds, managers, namespace, thingDefinition } from './applyRandom.ts'

@@ -2,9 +2,9 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createEngine, type Engine } from '../../main/engine.ts'
-import type { Contract, Draft, ParamsOf, Plan, Run } from '../../shared/ipc/index.ts'
-import type { KubeObject, ObjectRef } from '../../shared/kube/index.ts'
+import { createEngine, type Engine } from '#main/engine/engine.ts'
+import type { Contract, Draft, ParamsOf, Plan, Run } from '#shared/ipc/index.ts'
+import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { eventually } from './operationsEngine.ts'
 
 type PlanParams = ParamsOf<Contract['writes.plan']>

@@ -1,8 +1,8 @@
 /** Many documents, and one that is as large as they come. */
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { printYaml } from '../../shared/diff/index.ts'
-import { isMapping, type ObjectRef } from '../../shared/kube/index.ts'
+import { printYaml } from '#shared/diff/index.ts'
+import { isMapping, type ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { figure } from './figures.ts'

@@ -1,7 +1,7 @@
 /** Writes among other writers and on bad connections: nothing is lost, nothing is done twice, and what came of it is told. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isMapping, type ObjectRef } from '../../shared/kube/index.ts'
-import { applyEdits } from '../../shared/manifest/index.ts'
+import { isMapping, type ObjectRef } from '#shared/kube/index.ts'
+import { applyEdits } from '#shared/manifest/applyEdits.ts'
 import { type Cluster, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { startThief } from './answerThief.ts'

@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
-import { fieldsOf, type KubeObject, listOf, textAt } from '../../shared/kube/index.ts'
+import { fieldsOf, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
 export interface Controller {

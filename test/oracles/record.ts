@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
-import { type EngineId, engineResources } from '../../shared/admission/engines/index.ts'
+import { engineResources } from '#shared/admission/engines/engine.ts'
+import type { EngineId } from '#shared/admission/engines/model.ts'
 import {
   fieldsOf,
   type KubeObject,
@@ -12,7 +13,7 @@ import {
   resourceOfKind,
   textAt,
   textsAt,
-} from '../../shared/kube/index.ts'
+} from '#shared/kube/index.ts'
 import { pathOf } from '../admission/address.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { Opa } from '../../main/opa/index.ts'
-import { findOpa } from '../../main/opa/program.ts'
+import { Opa } from '#main/platform/opa/opa.ts'
+import { findOpa } from '#main/platform/opa/program.ts'
 import { compare } from './compare.ts'
 
 const lacksOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined

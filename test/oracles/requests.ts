@@ -1,5 +1,5 @@
 /** Seeded requests for the policies in `fixtures`. */
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { randomOf } from '../live/celRandom.ts'
 
 export interface OracleRequest {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { Opa } from '../../main/opa/index.ts'
+import { Opa } from '#main/platform/opa/opa.ts'
 import { compare } from './compare.ts'
 import { type OracleRecording, record } from './record.ts'
 

@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { parse } from 'yaml'
-import { Authority, type Pair } from '../../main/session/fixture/certificates.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { startNginx } from './nginx.ts'
+import { Authority, type Pair } from './session/certificates.ts'
 
 /** A reverse proxy in front of the test cluster. */
 export interface Gateway {

@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, vi } from 'vitest'
-import { createEngine } from '../../main/engine.ts'
-import { healthLabel } from '../../shared/kinds/index.ts'
+import { createEngine } from '#main/engine/engine.ts'
+import { healthLabel } from '#shared/kinds/index.ts'
 
 let home: string
 export let engine: Awaited<ReturnType<typeof createEngine>>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Work } from '../../../shared/ipc/index.ts'
+import type { Work } from '#shared/ipc/index.ts'
 import { describeActiveWork } from './activeWork.ts'
 
 const place = { context: 'config#prod', namespace: 'shop', pod: 'web-0' }

@@ -1,6 +1,6 @@
-import { activeWork, type EngineHandlers, type OpenState, type Work } from '../../../shared/ipc/index.ts'
-import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import { excerpt } from '../../../shared/words/index.ts'
+import { activeWork, type EngineHandlers, type OpenState, type Work } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { excerpt } from '#shared/text/index.ts'
 
 /** A native dialog does not scroll. */
 const maxLines = 8

@@ -1,4 +1,4 @@
-import { tryParseJson } from '../../../shared/kube/index.ts'
+import { tryParseJson } from '#shared/kube/index.ts'
 
 /** A rectangle in the device-independent pixels of the whole desktop. */
 export interface Rectangle {

@@ -1,5 +1,5 @@
 import { app, powerMonitor } from 'electron'
-import type { RouterLog } from '../../ipc/index.ts'
+import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 import { QuitGuard } from './quitGuard.ts'
 

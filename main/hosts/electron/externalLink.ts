@@ -1,4 +1,4 @@
-import { AppError } from '../../../shared/errors/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 
 /** The limit of `shell.openExternal` on Windows. */
 const maxLength = 2081

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type Clock, systemClock } from '../../../shared/flow/index.ts'
+import { type Clock, systemClock } from '#shared/async/index.ts'
 import { Handover } from './handover.ts'
 import type { NewRequest } from './requests.ts'
 

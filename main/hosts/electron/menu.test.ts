@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hostCommands } from '../../../shared/ipc/index.ts'
+import { hostCommands } from '#shared/ipc/index.ts'
 import { applicationMenu, type MenuEntry } from './menu.ts'
 
 const menuOn = (platform: NodeJS.Platform, isPackaged = true) =>

@@ -1,4 +1,4 @@
-import type { HostCommand } from '../../../shared/ipc/index.ts'
+import type { HostCommand } from '#shared/ipc/index.ts'
 
 /** Items that the system knows by itself. */
 export type MenuRole =

@@ -1,7 +1,7 @@
 import { app, Menu, type MenuItemConstructorOptions, shell } from 'electron'
-import { assertNever } from '../../../shared/errors/index.ts'
-import type { ReadonlyObservable } from '../../../shared/flow/index.ts'
-import { type HostCommand, hostCommands, type Settings } from '../../../shared/ipc/index.ts'
+import type { ReadonlyObservable } from '#shared/async/index.ts'
+import { assertNever } from '#shared/errors/index.ts'
+import { type HostCommand, hostCommands, type Settings } from '#shared/ipc/index.ts'
 import { applicationMenu, type MenuEntry } from './menu.ts'
 
 export interface MenuBarOptions {

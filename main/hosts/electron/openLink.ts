@@ -1,6 +1,6 @@
 import { type BrowserWindow, clipboard, shell } from 'electron'
-import { AppError, errorMessage } from '../../../shared/errors/index.ts'
-import { excerpt } from '../../../shared/words/index.ts'
+import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { excerpt } from '#shared/text/index.ts'
 import { showMessage } from './dialogs.ts'
 import { parseExternalLink } from './externalLink.ts'
 

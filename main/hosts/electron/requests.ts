@@ -1,5 +1,5 @@
-import { Observable, type ReadonlyObservable } from '../../../shared/flow/index.ts'
-import type { HostRequest } from '../../../shared/ipc/index.ts'
+import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
+import type { HostRequest } from '#shared/ipc/index.ts'
 
 type Unnumbered<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
 export type NewRequest = Unnumbered<HostRequest>

@@ -1,4 +1,4 @@
-import type { RunningSignIn } from '../../../shared/ipc/index.ts'
+import type { RunningSignIn } from '#shared/ipc/index.ts'
 import type { NewRequest } from './requests.ts'
 
 export interface RoutedWindow {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { RouterLog } from '../../ipc/index.ts'
-import { writeAtomically } from '../../settings/index.ts'
+import type { RouterLog } from '#main/platform/ipc/router.ts'
+import { writeAtomically } from '#main/platform/settings/file.ts'
 import { parseWindowState, type WindowState } from './bounds.ts'
 
 const openWindowsFile = 'open-windows.json'

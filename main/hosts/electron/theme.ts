@@ -1,8 +1,8 @@
 import { BrowserWindow, nativeTheme } from 'electron'
-import type { ReadonlyObservable } from '../../../shared/flow/index.ts'
-import type { Settings } from '../../../shared/ipc/index.ts'
+import type { ReadonlyObservable } from '#shared/async/index.ts'
+import type { Settings } from '#shared/ipc/index.ts'
 
-/** The ground of the page in each theme, as in renderer/ui/tokens.css: no flash before the first paint. */
+/** The ground of the page in each theme, as in renderer/components/ui/tokens.css: no flash before the first paint. */
 const ground = { dark: '#0e1115', light: '#f4f6f8' } as const
 
 export function groundColour(): string {

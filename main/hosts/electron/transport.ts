@@ -1,6 +1,6 @@
 import { type BrowserWindow, type IpcMainEvent, ipcMain } from 'electron'
-import type { Handlers } from '../../../shared/ipc/index.ts'
-import { type Connection, connect, type RouterLog } from '../../ipc/index.ts'
+import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
+import type { Handlers } from '#shared/ipc/index.ts'
 import { isOurPage } from './origin.ts'
 
 const channel = 'gatehouse'

@@ -1,5 +1,5 @@
 import { app, BrowserWindow, screen } from 'electron'
-import { systemClock, type Timer } from '../../../shared/flow/index.ts'
+import { systemClock, type Timer } from '#shared/async/index.ts'
 import { cascade, placeOf, type Rectangle, type WindowState } from './bounds.ts'
 import { appOrigin } from './origin.ts'
 import { groundColour } from './theme.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isAppError } from '../../../shared/errors/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
 import { browserHostHandlers } from './host-handlers.ts'
 
 const signal = new AbortController().signal

@@ -1,6 +1,6 @@
-import { AppError } from '../../../shared/errors/index.ts'
-import { Observable, observeState } from '../../../shared/flow/index.ts'
-import type { HandlersOf } from '../../../shared/ipc/index.ts'
+import { Observable, observeState } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { Paced } from '../pace.ts'
 import { WindowIndexes } from './windowIndexes.ts'
 

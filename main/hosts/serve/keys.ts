@@ -1,5 +1,5 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
-import { tryParseJson } from '../../../shared/kube/index.ts'
+import { tryParseJson } from '#shared/kube/index.ts'
 
 /** What a renderer shows as its first message, and what it keeps for the next connection. */
 export class Keys {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
-import type { Handlers } from '../../../shared/ipc/index.ts'
-import { type ServeHost, serve } from './index.ts'
+import type { Handlers } from '#shared/ipc/index.ts'
+import { type ServeHost, serve } from './serve.ts'
 
 let page: string
 let host: ServeHost

@@ -2,8 +2,8 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import type { Handlers } from '../../../shared/ipc/index.ts'
-import { type Connection, connect, type RouterLog } from '../../ipc/index.ts'
+import { type Connection, connect, type RouterLog } from '#main/platform/ipc/router.ts'
+import type { Handlers } from '#shared/ipc/index.ts'
 import { pageFile } from '../files.ts'
 import { Keys } from './keys.ts'
 

@@ -1,4 +1,4 @@
-import type { RouterLog } from '../../ipc/index.ts'
+import type { RouterLog } from '#main/platform/ipc/router.ts'
 
 /**
  * From here on a mistake of ours that nothing caught is logged and said on standard error, and the

@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Terminal } from '../../../shared/ipc/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
-import { engine } from '../../bridge/index.ts'
-import { errorBody, useContextEntry } from '../../live/index.ts'
-import { closeInDock, dockKey } from '../../panels/index.ts'
-import { announceError, Banner, Button, ConfirmDialog } from '../../ui/index.ts'
+import { closeInDock } from '#renderer/components/panels/dock.ts'
+import { dockKey } from '#renderer/components/panels/dockItems.ts'
+import { announceError, Banner, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { Terminal } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 
 export interface CloseTerminalProps {
   readonly terminal: Terminal

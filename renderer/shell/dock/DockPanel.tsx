@@ -1,22 +1,34 @@
 import { lazy, memo, Suspense, useRef } from 'react'
-import type { ContextId } from '../../../shared/kube/index.ts'
-import { useContextEntry, useSession, useTerminals, ViewActiveContext } from '../../live/index.ts'
-import { type DockItem, dockKey, useDock } from '../../panels/index.ts'
-import { useContextOpener } from '../../routing/index.ts'
-import { Button, EmptyState } from '../../ui/index.ts'
+import { useDock } from '#renderer/components/panels/dock.ts'
+import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import {
+  useContextEntry,
+  useSession,
+  useTerminals,
+  ViewActiveContext,
+} from '#renderer/platform/live/index.ts'
+import { useContextOpener } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { Fault } from '../Fault.tsx'
 import { Loading } from '../lazyView.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'
 
-const ForwardsPanel = lazy(async () => ({ default: (await import('../../forwards/index.ts')).ForwardsPanel }))
-const LogsPanel = lazy(async () => ({ default: (await import('../../logs/index.ts')).LogsPanel }))
-const TransfersPanel = lazy(async () => ({
-  default: (await import('../../transfers/index.ts')).TransfersPanel,
+const ForwardsPanel = lazy(async () => ({
+  default: (await import('#renderer/features/forwards/index.ts')).ForwardsPanel,
 }))
-const RunsPanel = lazy(async () => ({ default: (await import('../../writes/index.ts')).RunsPanel }))
+const LogsPanel = lazy(async () => ({
+  default: (await import('#renderer/features/logs/index.ts')).LogsPanel,
+}))
+const TransfersPanel = lazy(async () => ({
+  default: (await import('#renderer/features/transfers/index.ts')).TransfersPanel,
+}))
+const RunsPanel = lazy(async () => ({
+  default: (await import('#renderer/features/writes/index.ts')).RunsPanel,
+}))
 const TerminalPanel = lazy(async () => ({
-  default: (await import('../../terminals/index.ts')).TerminalPanel,
+  default: (await import('#renderer/features/terminals/index.ts')).TerminalPanel,
 }))
 
 export interface DockPanelProps {

@@ -1,5 +1,6 @@
 import { lazy, Suspense, useRef } from 'react'
-import { dockKey, useDock } from '../../panels/index.ts'
+import { useDock } from '#renderer/components/panels/dock.ts'
+import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import styles from './Dock.module.css'
 import { useDockKeeping } from './useDockKeeping.ts'
 

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
-import { visibleText } from '../../../shared/kube/index.ts'
-import { useContextEntry } from '../../live/index.ts'
-import { Icon, MeaningMark } from '../../ui/index.ts'
+import { Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
 import styles from './Dock.module.css'
 import type { DockTitle } from './dockTitles.ts'
 

@@ -1,10 +1,22 @@
 import { lazy, Suspense } from 'react'
-import { closeStreamQuestion, type StreamQuestion, useStreamQuestion } from '../../panels/index.ts'
+import {
+  closeStreamQuestion,
+  type StreamQuestion,
+  useStreamQuestion,
+} from '#renderer/components/panels/streams.ts'
 
-const FilesDialog = lazy(async () => ({ default: (await import('../../transfers/index.ts')).FilesDialog }))
-const ForwardDialog = lazy(async () => ({ default: (await import('../../forwards/index.ts')).ForwardDialog }))
-const ShellDialog = lazy(async () => ({ default: (await import('../../terminals/index.ts')).ShellDialog }))
-const DebugDialog = lazy(async () => ({ default: (await import('../../terminals/index.ts')).DebugDialog }))
+const FilesDialog = lazy(async () => ({
+  default: (await import('#renderer/features/transfers/index.ts')).FilesDialog,
+}))
+const ForwardDialog = lazy(async () => ({
+  default: (await import('#renderer/features/forwards/index.ts')).ForwardDialog,
+}))
+const ShellDialog = lazy(async () => ({
+  default: (await import('#renderer/features/terminals/index.ts')).ShellDialog,
+}))
+const DebugDialog = lazy(async () => ({
+  default: (await import('#renderer/features/terminals/index.ts')).DebugDialog,
+}))
 
 /** The dialog of whatever asks before it opens: a container, a debug image, a port, a folder. */
 export function StreamDialogs() {

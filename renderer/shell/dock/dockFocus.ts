@@ -1,5 +1,6 @@
-import { changeDock, currentDock, dockKey, focusDock } from '../../panels/index.ts'
-import { activeRows } from '../../table/index.ts'
+import { changeDock, currentDock, focusDock } from '#renderer/components/panels/dock.ts'
+import { dockKey } from '#renderer/components/panels/dockItems.ts'
+import { activeRows } from '#renderer/components/table/index.ts'
 
 /** What had the focus before it went to the dock. */
 let left: HTMLElement | null = null

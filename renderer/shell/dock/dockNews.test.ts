@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Forward, Terminal, Transfer } from '../../../shared/ipc/index.ts'
+import type { Forward, Terminal, Transfer } from '#shared/ipc/index.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 
 const terminal = (id: string, phase: Terminal['phase']) => ({ id, phase }) as Terminal

@@ -1,5 +1,5 @@
-import type { Forward, Terminal, Transfer } from '../../../shared/ipc/index.ts'
-import { dockKey } from '../../panels/index.ts'
+import { dockKey } from '#renderer/components/panels/dockItems.ts'
+import type { Forward, Terminal, Transfer } from '#shared/ipc/index.ts'
 
 export interface DockStreams {
   readonly terminals: readonly Terminal[] | null

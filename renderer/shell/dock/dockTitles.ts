@@ -1,7 +1,7 @@
-import type { Terminal, Transfer } from '../../../shared/ipc/index.ts'
-import type { ContextId } from '../../../shared/kube/index.ts'
-import type { DockItem } from '../../panels/index.ts'
-import type { IconName, Meaning } from '../../ui/index.ts'
+import type { DockItem } from '#renderer/components/panels/dockItems.ts'
+import type { IconName, Meaning } from '#renderer/components/ui/index.ts'
+import type { Terminal, Transfer } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 
 /** How a tab of the dock is called and marked. */
 export interface DockTitle {

@@ -1,19 +1,18 @@
 import { useEffect, useRef } from 'react'
-import type { WindowLayout } from '../../../shared/ipc/index.ts'
-import { useForwards, useTerminals, useTransfers } from '../../live/index.ts'
 import {
   changeDock,
   currentDock,
-  type DockItem,
   type DockState,
-  dockKey,
   followDock,
   noteNews,
   openInDock,
   restoreDock,
   showTerminals,
-} from '../../panels/index.ts'
-import { addressOf, parseAddress } from '../../routing/index.ts'
+} from '#renderer/components/panels/dock.ts'
+import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
+import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
+import { addressOf, parseAddress } from '#renderer/routing/index.ts'
+import type { WindowLayout } from '#shared/ipc/index.ts'
 import { onLayoutRepaired, saveLayout, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 

@@ -1,11 +1,11 @@
 /** Reads and evaluates the policies of all engines. Pure and synchronous, like `traceRequest`. */
 
-import { once } from '../../flow/index.ts'
-import { compareNames, gapOf, identityOf, itemsOf, type ResourceInfo } from '../../kube/index.ts'
-import type { NamespaceCondition } from '../catalog/types.ts'
-import type { Served } from '../served.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
-import type { Webhook } from '../webhooks.ts'
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import type { Served } from '#shared/apiserver/request/served.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { once } from '#shared/async/index.ts'
+import { compareNames, gapOf, identityOf, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { gatekeeper } from './gatekeeper/engine.ts'
 import { kyverno } from './kyverno/engine.ts'
 import { rolesOf } from './kyverno/roles.ts'

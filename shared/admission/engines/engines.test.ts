@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { runSteps } from '../../flow/index.ts'
-import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
-import { resourceOfKind } from '../../kube/index.ts'
-import { denied, known, served, webhooks } from '../cluster.fixture.ts'
+import { runSteps } from '#shared/async/index.ts'
+import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import { resourceOfKind } from '#shared/kube/index.ts'
+import { denied, known, served, webhooks } from '#test/support/admission/cluster.ts'
 import { enginesOf } from './engines.ts'
 import { signatures } from './signatures.ts'
 

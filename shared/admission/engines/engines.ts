@@ -1,18 +1,19 @@
-import type { Steps } from '../../flow/index.ts'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
+import type { FindingObject } from '#shared/admission/findings/types.ts'
+import type { Served } from '#shared/apiserver/request/served.ts'
+import type { Steps } from '#shared/async/index.ts'
 import {
   fieldsOf,
   gapOf,
   identityOf,
   itemsOf,
   type Known,
+  type KubeObject,
   listOf,
   parseApiVersion,
+  type ResourceInfo,
   resourceOfKind,
   stringOf,
-} from '../../kube/index.ts'
-import type { FindingObject } from '../findings/types.ts'
-import type { Served } from '../served.ts'
+} from '#shared/kube/index.ts'
 import { type Signature, signatures } from './signatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'
 

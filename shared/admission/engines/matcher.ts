@@ -1,15 +1,16 @@
 /** Three-valued match criteria that report the deciding field. */
-import { once } from '../../flow/index.ts'
-import { type JsonObject, matchesName, type ObjectRef, textsAt } from '../../kube/index.ts'
-import { namespaceOf } from '../matching/index.ts'
+
+import { namespaceOf } from '#shared/admission/matching/namespace.ts'
 import {
   describeRequirement,
   type LabelSelector,
   type Labels,
   selectorMatches,
   unmetRequirement,
-} from '../selectors.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+} from '#shared/admission/model/selectors.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { once } from '#shared/async/index.ts'
+import { type JsonObject, matchesName, type ObjectRef, textsAt } from '#shared/kube/index.ts'
 
 export interface UserRoles {
   /** As `namespace:name`. */

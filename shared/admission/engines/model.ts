@@ -1,10 +1,16 @@
 /** The engine-neutral model of Kyverno's and Gatekeeper's policies. docs/engines.md describes the behavior. */
 
-import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '../../kube/index.ts'
-import type { NamespaceCondition } from '../catalog/types.ts'
-import type { Rule } from '../rules.ts'
-import type { Evidence, ExpressionTrace, TraceRequest, TraceStatus, World } from '../trace/types.ts'
-import type { Webhook, WebhookPhase } from '../webhooks.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { Webhook, WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import type {
+  Evidence,
+  ExpressionTrace,
+  TraceRequest,
+  TraceStatus,
+  World,
+} from '#shared/apiserver/request/types.ts'
+import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import type { Matcher, Subject, UserRoles } from './matcher.ts'
 
 export type EngineId = 'kyverno' | 'gatekeeper'

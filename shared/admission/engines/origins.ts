@@ -1,5 +1,5 @@
 /** Identifies the rule behind a result or a generated native policy, as plain data. */
-import type { PolicyOrigin } from '../trace/types.ts'
+import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 import type { EngineCheck, EnginePolicy, EngineState } from './model.ts'
 
 /** @param field an expression of the check's rule; any other field selects the whole rule */

@@ -1,14 +1,13 @@
 /** Helpers that both engines use to read policies and report outcomes. */
 
 import { LRUCache } from 'lru-cache'
-import { type Fields, type KubeObject, listOf, textAt } from '../../kube/index.ts'
-import type { NamespaceCondition } from '../catalog/types.ts'
-import type { LabelSelector } from '../selectors.ts'
-import { CompiledPolicies, type CompiledPolicy } from '../trace/compiled.ts'
-import { type Decided, decideValidations } from '../trace/decisions.ts'
-import type { Surroundings } from '../trace/evaluate.ts'
-import { requestNamespace, surroundingsOf, withNamespace } from '../trace/surroundings.ts'
-import { goJson, type JsonObject } from '../values/index.ts'
+import { CompiledPolicies, type CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
+import { type Decided, decideValidations } from '#shared/admission/evaluation/decisions.ts'
+import type { Surroundings } from '#shared/admission/evaluation/evaluate.ts'
+import { requestNamespace, surroundingsOf, withNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
+import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
 import type { Mismatch } from './matcher.ts'
 import type { EngineContext, EngineExpression, Outcome } from './model.ts'
 

@@ -1,6 +1,7 @@
 /** Finds the validation of an engine's rule that produced a message. */
-import { at } from '../../kube/index.ts'
-import { matchRules } from '../trace/ruleMatch.ts'
+
+import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
+import { at } from '#shared/kube/index.ts'
 import type { EnginePolicy, EngineRule } from './model.ts'
 
 /** The entry that holds an expression, such as `spec.validations[0]` for `spec.validations[0].expression`. */

@@ -1,4 +1,4 @@
-import type { FindingObject } from '../findings/types.ts'
+import type { FindingObject } from '#shared/admission/findings/types.ts'
 
 /** A product that installs webhooks or policies, recognised by what it is called. */
 export interface Engine {

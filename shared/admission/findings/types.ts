@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../../kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import type { FindingId, OptionalFindingId } from './ids.ts'
 
 /** `high` refuses requests or checks nothing now, `medium` may, `low` is a risk, `info` is good to know. */

@@ -1,4 +1,5 @@
-import type { KubeObject } from '../../kube/index.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   fieldsOf,
   identityOf,
@@ -6,8 +7,7 @@ import {
   parseApiVersion,
   resourceOfKind,
   stringOf,
-} from '../../kube/index.ts'
-import type { WebhookEntry } from '../webhook-inventory.ts'
+} from '#shared/kube/index.ts'
 import type { HealthEvent } from './types.ts'
 
 const maxEvents = 10

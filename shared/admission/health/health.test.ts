@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { known, namespace, served, service, slice, webhooks } from '../cluster.fixture.ts'
-import { webhookInventory } from '../webhook-inventory.ts'
+import { webhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
+import { known, namespace, served, service, slice, webhooks } from '#test/support/admission/cluster.ts'
 import { eventsOf, indexEvents } from './events.ts'
 import { webhookHealth } from './health.ts'
 import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'

@@ -1,4 +1,4 @@
-import type { Certificate } from '../certificates.ts'
+import type { Certificate } from '#shared/admission/model/certificates.ts'
 import type { ServingFault } from './types.ts'
 
 /** What of a serving certificate does not fit. @param isTrusted whether one of the bundle vouches for it */

@@ -1,6 +1,6 @@
-import type { AppErrorBody } from '../../errors/index.ts'
-import type { Certificate } from '../certificates.ts'
-import type { FindingObject } from '../findings/types.ts'
+import type { FindingObject } from '#shared/admission/findings/types.ts'
+import type { Certificate } from '#shared/admission/model/certificates.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 
 /** What is known of the certificate that a webhook’s server presents. */
 export type ServingCertificate =

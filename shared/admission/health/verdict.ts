@@ -1,4 +1,4 @@
-import { counted } from '../../words/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { formatLatency, quantile } from './metrics.ts'
 import type { CallEvidence, CallVerdict, Observation } from './types.ts'
 

@@ -1,5 +1,5 @@
-import type { LabelSelector } from '../selectors.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+import type { LabelSelector } from '#shared/admission/model/selectors.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
 import type { Match, Passing } from './result.ts'
 import { passesNamespaceSelector, passesObjectSelector } from './selector.ts'
 

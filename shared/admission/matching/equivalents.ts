@@ -1,4 +1,8 @@
-import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import { customDefinition } from '#shared/apiserver/request/customDefinition.ts'
+import { isCustomGroup } from '#shared/apiserver/request/served.ts'
+import { subresourceKind } from '#shared/apiserver/request/subresources.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import {
   fieldsOf,
   type GroupVersionKind,
@@ -7,11 +11,7 @@ import {
   listOf,
   type ResourceInfo,
   stringOf,
-} from '../../kube/index.ts'
-import { customDefinition } from '../customDefinition.ts'
-import { isCustomGroup } from '../served.ts'
-import { subresourceKind } from '../subresources.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+} from '#shared/kube/index.ts'
 
 interface Equivalent {
   readonly resource: GroupVersionResource

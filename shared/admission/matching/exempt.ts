@@ -1,4 +1,4 @@
-import type { TraceRequest } from '../trace/types.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 
 const configurationKinds = new Set([
   ...['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'],

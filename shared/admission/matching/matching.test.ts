@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { readBinding, readPolicy } from '../policies.ts'
-import type { TraceRequest } from '../trace/types.ts'
+import { readBinding, readPolicy } from '#shared/admission/model/policies.ts'
+import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
   info,
@@ -13,9 +14,9 @@ import {
   rule,
   webhooks,
   worldOf,
-} from '../trace/world.fixture.ts'
-import { readWebhooks } from '../webhooks.ts'
-import { matchBinding, matchPolicy, matchWebhook } from './index.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { matchBinding, matchPolicy } from './policy.ts'
+import { matchWebhook } from './webhook.ts'
 
 const inShop = [namespaceNamed('shop', { team: 'web' })]
 

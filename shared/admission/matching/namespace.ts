@@ -1,5 +1,5 @@
-import { fieldsOf, gapOf, itemsOf, type KubeObject } from '../../kube/index.ts'
-import type { TraceStatus, World } from '../trace/types.ts'
+import type { TraceStatus, World } from '#shared/apiserver/request/types.ts'
+import { fieldsOf, gapOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 
 export type NamespaceFound =
   | { readonly type: 'found'; readonly namespace: KubeObject }

@@ -1,5 +1,5 @@
-import type { Binding, MatchResources, Policy } from '../policies.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+import type { Binding, MatchResources, Policy } from '#shared/admission/model/policies.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
 import { decide } from './decide.ts'
 import { exemptFromPolicies } from './exempt.ts'
 import type { Match } from './result.ts'

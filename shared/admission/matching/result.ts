@@ -1,6 +1,6 @@
-import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import type { GroupVersionKind } from '../../kube/index.ts'
-import type { TraceStatus } from '../trace/types.ts'
+import type { TraceStatus } from '#shared/apiserver/request/types.ts'
+import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '#shared/kube/index.ts'
 
 /** Why a request is not taken. */
 export interface NotMatched {

@@ -1,7 +1,7 @@
-import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import { apiVersionOf, type GroupVersionKind } from '../../kube/index.ts'
-import { type RequestShape, type Rule, resourceMatches, ruleMatches } from '../rules.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+import { type RequestShape, type Rule, resourceMatches, ruleMatches } from '#shared/admission/model/rules.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
+import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 import { equivalentsOf } from './equivalents.ts'
 import type { NotMatched } from './result.ts'
 

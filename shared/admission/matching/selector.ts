@@ -1,5 +1,3 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, identityOf } from '../../kube/index.ts'
 import {
   describeRequirement,
   isEmptySelector,
@@ -7,9 +5,10 @@ import {
   type Labels,
   selectorMatches,
   unmetRequirement,
-} from '../selectors.ts'
-import { internalError } from '../trace/statuses.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
+} from '#shared/admission/model/selectors.ts'
+import { internalError } from '#shared/admission/model/statuses.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { fieldsOf, identityOf, type JsonObject } from '#shared/kube/index.ts'
 import { namespaceOf } from './namespace.ts'
 import type { MatchError, Passing } from './result.ts'
 import { selectorError } from './selectorError.ts'

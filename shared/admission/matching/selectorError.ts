@@ -1,7 +1,7 @@
-import { requirementFaults } from '../../kube/index.ts'
-import { invalid } from '../schema/index.ts'
-import type { LabelRequirement, LabelSelector } from '../selectors.ts'
-import { joined } from '../trace/statuses.ts'
+import type { LabelRequirement, LabelSelector } from '#shared/admission/model/selectors.ts'
+import { joined } from '#shared/admission/model/statuses.ts'
+import { invalid } from '#shared/apiserver/schema/problem.ts'
+import { requirementFaults } from '#shared/kube/index.ts'
 
 const errors = new WeakMap<LabelSelector, string | null>()
 

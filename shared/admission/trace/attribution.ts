@@ -1,4 +1,4 @@
-import type { TraceStep } from './types.ts'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** Who refused a request, or said something of it, as far as the text of the server tells. */
 export interface Attribution {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
+import { info, json, requestOf, worldOf } from '#test/support/admission/traceCluster.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
-import type { TraceRequest } from './types.ts'
-import { info, json, requestOf, worldOf } from './world.fixture.ts'
 
 const withStatus = { subresources: [['status', '']] as const }
 const world = worldOf({

@@ -1,8 +1,8 @@
-import type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, listOf, stringOf } from '../../kube/index.ts'
-import { qualityOfService } from '../../quantity/index.ts'
-import { convertBuiltIn, withDefaults } from '../defaults/index.ts'
-import type { TraceRequest, World } from './types.ts'
+import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { fieldsOf, type Json, type JsonObject, listOf, stringOf } from '#shared/kube/index.ts'
+import { qualityOfService } from '#shared/quantity/qualityOfService.ts'
 
 /**
  * What the strategy of a built-in kind leaves of a write before anything validating sees it: the status is

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { changeWords } from './changeWords.ts'
 
 const web: JsonObject = {

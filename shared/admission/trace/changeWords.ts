@@ -1,9 +1,8 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { type Change, changesOf, compare } from '../../diff/index.ts'
-import { formatPath } from '../../kube/index.ts'
-import { counted } from '../../words/index.ts'
-import { sameJson } from '../patch/index.ts'
-import { namesInWords } from '../words.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { type Change, changesOf, compare } from '#shared/diff/index.ts'
+import { formatPath, type JsonObject } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
 
 /** Fields that a sentence names; the rest is counted. */
 const named = 3

@@ -1,6 +1,6 @@
 /** Helpers for the steps that stand for Kyverno's and Gatekeeper's rules. */
-import { enginePolicyAddress } from '../catalog/engineIds.ts'
-import type { PolicyOrigin, StepOutcome, TraceStep } from './types.ts'
+import { enginePolicyAddress } from '#shared/admission/engines/engineIds.ts'
+import type { PolicyOrigin, StepOutcome, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** The name under which the engine reports a rule: the constraint, `policy/rule`, or the policy. */
 export function originTitle({ name, rule, constraint }: PolicyOrigin): string {

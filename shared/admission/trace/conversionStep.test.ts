@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { namespaceNamed, requestOf, worldOf } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
-import { namespaceNamed, requestOf, worldOf } from './world.fixture.ts'
 
 const backend = [
   {

@@ -1,10 +1,10 @@
-import { at, fieldsOf, listAt, stringsOf, textAt } from '../../kube/index.ts'
-import { customDefinition } from '../customDefinition.ts'
-import { isCustomGroup } from '../served.ts'
-import { readClient } from '../webhooks.ts'
+import { kindText } from '#shared/admission/model/statuses.ts'
+import { readClient } from '#shared/admission/model/webhooks.ts'
+import { customDefinition } from '#shared/apiserver/request/customDefinition.ts'
+import { isCustomGroup } from '#shared/apiserver/request/served.ts'
+import { at, fieldsOf, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { Run } from './run.ts'
 import { serviceFault } from './serviceFault.ts'
-import { kindText } from './statuses.ts'
 
 /** Calls the CRD's conversion webhook if the request's version differs from the stored one. */
 export function runConversion(run: Run): void {

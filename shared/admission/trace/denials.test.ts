@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
+import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { whoRefused } from './attribution.ts'
 import { findDenials } from './denials.ts'
-import { looksLikeError, maxErrorLength } from './errorText.ts'
-import { matchRules } from './ruleMatch.ts'
 
 // Messages in the API server's format. test/live/pastedErrors.test.ts gets them from a real server.
 const policyDenial = `deployments.apps "web" is forbidden: ValidatingAdmissionPolicy 'limits' with binding 'limits-prod' denied request: replicas must be <= 5`

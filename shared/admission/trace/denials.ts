@@ -1,4 +1,11 @@
 /** Finds the API server's denials inside other text, such as the output of kubectl or Helm. */
+
+import {
+  type CompactText,
+  compactText,
+  maxErrorLength,
+  readableText,
+} from '#shared/admission/model/errorText.ts'
 import {
   type Attribution,
   engineWarningPatterns,
@@ -6,7 +13,6 @@ import {
   pastedPatterns,
   warningPatterns,
 } from './attribution.ts'
-import { type CompactText, compactText, maxErrorLength, readableText } from './errorText.ts'
 import { failurePatterns, helmPattern } from './failurePatterns.ts'
 import { withoutLinePrefix } from './linePrefix.ts'
 

@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import type { Known, KubeObject } from '../../kube/index.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { Known, KubeObject } from '#shared/kube/index.ts'
+import {
+  binding,
+  namespaceNamed,
+  policy,
+  requestOf,
+  rule,
+  webhooks,
+  worldOf,
+} from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
-import type { Trace, TraceStep } from './types.ts'
-import { binding, namespaceNamed, policy, requestOf, rule, webhooks, worldOf } from './world.fixture.ts'
 
 const shop = namespaceNamed('shop')
 const open = webhooks('Mutating', 'open', {})

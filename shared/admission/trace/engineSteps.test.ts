@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Known, KubeObject } from '../../kube/index.ts'
-import { clusterOf, forbidden, objectNamed } from '../engines/engines.fixture.ts'
+import type { Trace, World } from '#shared/apiserver/request/types.ts'
+import type { Known, KubeObject } from '#shared/kube/index.ts'
+import { clusterOf, forbidden, objectNamed } from '#test/support/admission/engines.ts'
+import { binding, policy, requestOf, rule, webhooks } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
-import type { Trace, World } from './types.ts'
-import { binding, policy, requestOf, rule, webhooks } from './world.fixture.ts'
 
 const validating = (name: string, expression: string, spec: object = {}): KubeObject =>
   objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', name, {

@@ -1,6 +1,5 @@
 /** Predicts the response of a Kyverno or Gatekeeper webhook from the policies that it serves. */
-import { at, formatPointer, isEqual, type JsonObject } from '../../kube/index.ts'
-import { counted } from '../../words/index.ts'
+
 import {
   engineOfWebhook,
   engineResponse,
@@ -9,13 +8,21 @@ import {
   policyEngines,
   readEngines,
   webhookPath,
-} from '../engines/engine.ts'
-import type { EngineCheck, EngineId, EnginePolicy, EngineResult, EngineState } from '../engines/model.ts'
-import { generatedOrigin, mayBeGenerated, originOf } from '../engines/origins.ts'
-import type { Webhook } from '../webhooks.ts'
+} from '#shared/admission/engines/engine.ts'
+import type {
+  EngineCheck,
+  EngineId,
+  EnginePolicy,
+  EngineResult,
+  EngineState,
+} from '#shared/admission/engines/model.ts'
+import { generatedOrigin, mayBeGenerated, originOf } from '#shared/admission/engines/origins.ts'
+import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import type { StepOutcome, Trace, TraceStep, WebhookAnswer } from '#shared/apiserver/request/types.ts'
+import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
 import { decidingStep, originTitle } from './children.ts'
 import type { Run } from './run.ts'
-import type { StepOutcome, Trace, TraceStep, WebhookAnswer } from './types.ts'
 
 export interface Prediction {
   /** Null if the policies do not determine the response. */

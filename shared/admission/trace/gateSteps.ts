@@ -1,5 +1,6 @@
-import { authorize, type Gate, type GateResult } from '../gates/index.ts'
-import { sameJson } from '../patch/index.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { authorize } from '#shared/apiserver/plugins/authorization.ts'
+import type { Gate, GateResult } from '#shared/apiserver/plugins/gate.ts'
 import type { Run } from './run.ts'
 
 /** Asks whether the user may make the request at all. */

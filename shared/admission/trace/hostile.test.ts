@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { CompiledPolicies, traceRequest } from './index.ts'
-import type { TraceRequest } from './types.ts'
+import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   anything,
   binding,
@@ -11,7 +11,8 @@ import {
   requestOf,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const odd: readonly unknown[] = [null, undefined, 0, '', 'x', [], [null], {}, { a: null }, true, [[{}]]]
 const asObject = (value: unknown): KubeObject => value as KubeObject

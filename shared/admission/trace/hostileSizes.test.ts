@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { reportBudget } from '../../../test/support/budget.ts'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { SchemaKnown, Trace, TraceRequest } from './types.ts'
+import type { SchemaKnown, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   anything,
   binding,
@@ -16,7 +14,9 @@ import {
   rule,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { reportBudget } from '#test/support/budget.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop', { team: 'a' })
 

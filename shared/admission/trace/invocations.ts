@@ -1,11 +1,12 @@
-import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import { type GroupVersionKind, gapOf, itemsOf, type Known } from '../../kube/index.ts'
-import { type Match, matchBinding, matchPolicy } from '../matching/index.ts'
-import type { Binding, Policy, PolicyFlavour } from '../policies.ts'
-import type { CompiledPolicy } from './compiled.ts'
+import type { CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
+import { matchBinding, matchPolicy } from '#shared/admission/matching/policy.ts'
+import type { Match } from '#shared/admission/matching/result.ts'
+import type { Binding, Policy, PolicyFlavour } from '#shared/admission/model/policies.ts'
+import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
+import { type GroupVersionKind, gapOf, itemsOf, type Known } from '#shared/kube/index.ts'
 import { type Param, paramAssumption, paramKindOf, paramsOf } from './params.ts'
 import { type Run, unlessChanged } from './run.ts'
-import type { Phase, TraceStep } from './types.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
 export interface Invocation {

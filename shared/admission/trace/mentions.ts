@@ -2,8 +2,8 @@
  * Finds known rules in the denials and warnings of Kyverno and Gatekeeper. Names are searched for, not parsed,
  * because a pasted message has lost the line breaks and indentation of Kyverno's YAML.
  */
-import { type CompactText, compactText, readableText } from './errorText.ts'
-import type { PolicyOrigin } from './types.ts'
+import { type CompactText, compactText, readableText } from '#shared/admission/model/errorText.ts'
+import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 
 export interface Mention<Rule> {
   readonly rule: Rule

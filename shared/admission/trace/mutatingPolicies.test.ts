@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { SchemaKnown, TraceRequest } from './types.ts'
+import type { SchemaKnown, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   json,
   mutatingBinding,
@@ -13,7 +12,8 @@ import {
   rule,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 

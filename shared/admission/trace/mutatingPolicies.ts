@@ -1,9 +1,20 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { sameJson } from '../patch/index.ts'
-import type { Policy } from '../policies.ts'
-import { isCustomGroup } from '../served.ts'
+import { evaluateConditions, usesAny } from '#shared/admission/evaluation/evaluate.ts'
+import { mutate } from '#shared/admission/evaluation/mutation.ts'
+import {
+  forConditions,
+  type NamespaceOfRequest,
+  requestNamespace,
+  surroundingsOf,
+  withNamespace,
+} from '#shared/admission/evaluation/surroundings.ts'
+import { convertedTo, redecoded } from '#shared/admission/evaluation/versions.ts'
+import type { Policy } from '#shared/admission/model/policies.ts'
+import { internalError, kindText } from '#shared/admission/model/statuses.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { isCustomGroup } from '#shared/apiserver/request/served.ts'
+import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { changeWords } from './changeWords.ts'
-import { evaluateConditions, usesAny } from './evaluate.ts'
 import {
   type ConfigurationError,
   configurationText,
@@ -11,19 +22,8 @@ import {
   matchPolicies,
   policyStep,
 } from './invocations.ts'
-import { mutate } from './mutation.ts'
 import type { Passes } from './reinvocation.ts'
 import type { Rejection, Run } from './run.ts'
-import { internalError, kindText } from './statuses.ts'
-import {
-  forConditions,
-  type NamespaceOfRequest,
-  requestNamespace,
-  surroundingsOf,
-  withNamespace,
-} from './surroundings.ts'
-import type { ExpressionTrace, TraceStatus, TraceStep } from './types.ts'
-import { convertedTo, redecoded } from './versions.ts'
 
 /** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
 export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): void {

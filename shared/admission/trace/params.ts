@@ -1,19 +1,19 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import type { Binding, ParamKind, Policy } from '#shared/admission/model/policies.ts'
+import { isEmptySelector, selectorMatches } from '#shared/admission/model/selectors.ts'
+import { kindText } from '#shared/admission/model/statuses.ts'
+import { isCustomGroup } from '#shared/apiserver/request/served.ts'
+import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
   gapOf,
   identityOf,
   itemsOf,
+  type JsonObject,
   type KubeObject,
   parseApiVersion,
   type ResourceInfo,
-} from '../../kube/index.ts'
-import { selectorError } from '../matching/index.ts'
-import type { Binding, ParamKind, Policy } from '../policies.ts'
-import { isEmptySelector, selectorMatches } from '../selectors.ts'
-import { isCustomGroup } from '../served.ts'
-import { kindText } from './statuses.ts'
-import type { TraceRequest, World } from './types.ts'
+} from '#shared/kube/index.ts'
 
 /** One parameter, and how it is called. */
 export interface Param {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { podCause, podHeadline, unmodeledKind } from './headline.ts'
-import { defaultServiceAccount, type Trace, type TraceRequest, traceWithPods } from './index.ts'
+import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
   json,
@@ -13,7 +12,10 @@ import {
   rule,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { podCause, podHeadline, unmodeledKind } from './headline.ts'
+import { traceWithPods } from './podTrace.ts'
+import { defaultServiceAccount } from './reconciled.ts'
 
 const deployment = json({
   apiVersion: 'apps/v1',

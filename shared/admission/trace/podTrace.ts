@@ -1,7 +1,7 @@
-import { isEqual, type JsonObject } from '../../kube/index.ts'
+import type { Trace, TraceRequest, TraceStep, World } from '#shared/apiserver/request/types.ts'
+import { isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { templateStepKind, unknownMutators } from './refusal.ts'
 import { type TraceOptions, traceRequest } from './traceRequest.ts'
-import type { Trace, TraceRequest, TraceStep, World } from './types.ts'
 import { podRequestOf, workloadTemplate } from './workloadPod.ts'
 
 const podAssumptions: readonly string[] = [

@@ -1,11 +1,10 @@
-import type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
-import { sameJson } from '../patch/index.ts'
+import { kindOf } from '#shared/admission/evaluation/versions.ts'
+import { badRequest } from '#shared/admission/model/statuses.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { fieldsOf, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
 import { managedFieldsError } from './received.ts'
 import type { Run } from './run.ts'
-import { badRequest } from './statuses.ts'
-import { kindOf } from './versions.ts'
 
 /**
  * What the server does to an object between the mutating and the validating chain: a name for

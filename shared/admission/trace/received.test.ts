@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { json, requestOf } from '#test/support/admission/traceCluster.ts'
 import { received } from './received.ts'
-import { json, requestOf } from './world.fixture.ts'
 
 const of = (metadata: object, namespace = 'shop') =>
   received(json({ kind: 'Thing', metadata }), requestOf({ namespace })).metadata

@@ -1,6 +1,5 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, listOf, stringOf } from '../../kube/index.ts'
-import type { TraceRequest } from './types.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { fieldsOf, type JsonObject, listOf, stringOf } from '#shared/kube/index.ts'
 
 /**
  * An object as the server takes it from a request before anything looks at it: what is in no namespace

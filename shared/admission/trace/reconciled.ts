@@ -1,4 +1,4 @@
-import { fieldsOf, type KubeObject } from '../../kube/index.ts'
+import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 
 /** The ServiceAccount that the control plane creates in every namespace. */
 export function defaultServiceAccount(namespace: string): KubeObject {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { worldOf } from '#test/support/admission/traceCluster.ts'
 import { recordingWorld } from './recording.ts'
-import { worldOf } from './world.fixture.ts'
 
 const pods = { group: '', version: 'v1', kind: 'Pod', namespace: 'shop', name: '' }
 const error = { kind: 'denied', message: 'No permission to list pods.' } as const

@@ -1,6 +1,6 @@
-import type { AppErrorBody } from '../../errors/index.ts'
-import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '../../kube/index.ts'
-import type { Dependency, World } from './types.ts'
+import type { Dependency, World } from '#shared/apiserver/request/types.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '#shared/kube/index.ts'
 
 /** A world that writes down what was asked of it and is not there. */
 export interface RecordingWorld {

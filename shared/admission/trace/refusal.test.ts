@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { ExpressionTrace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { openRefusal } from './refusal.ts'
-import type { ExpressionTrace, TraceStep } from './types.ts'
 
 const step = (part: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',

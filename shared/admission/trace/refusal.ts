@@ -1,4 +1,4 @@
-import type { Trace, TraceStep } from './types.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** A refusal that is predicted and still hangs on something before it of which nobody knows. */
 export interface OpenRefusal {

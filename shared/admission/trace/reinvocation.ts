@@ -1,5 +1,5 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { sameJson } from '../patch/index.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 
 /**
  * What of a mutating plugin is due in the second pass. Source: apiserver,

@@ -1,10 +1,18 @@
-import type { JsonObject, RequestAttributes } from '../../cel/kubernetes/index.ts'
-import type { AppErrorBody } from '../../errors/index.ts'
-import type { EngineOptions, EngineState } from '../engines/model.ts'
-import type { CompiledPolicies } from './compiled.ts'
+import type { EngineOptions, EngineState } from '#shared/admission/engines/model.ts'
+import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import type {
+  Branch,
+  Trace,
+  TraceRequest,
+  TraceStatus,
+  TraceStep,
+  Verdict,
+  World,
+} from '#shared/apiserver/request/types.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { type RecordingWorld, recordingWorld } from './recording.ts'
 import { staleText } from './stale.ts'
-import type { Branch, Trace, TraceRequest, TraceStatus, TraceStep, Verdict, World } from './types.ts'
 import { Warnings } from './warnings.ts'
 
 interface Ended {
@@ -203,27 +211,6 @@ export class Run {
 function merged<Each>(values: readonly Each[]): readonly Each[] {
   const plainly = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
   return [...new Map(values.map(value => [JSON.stringify(value, plainly), value])).values()]
-}
-
-/** The request as expressions see it, for an object handed over as some kind. */
-export function attributesOf(
-  request: TraceRequest,
-  matched: { readonly kind: TraceRequest['kind']; readonly resource: TraceRequest['resource'] },
-): RequestAttributes {
-  const { kind, resource, subresource, name, namespace, operation, user, dryRun, options } = request
-  return {
-    kind: matched.kind,
-    resource: matched.resource,
-    requestKind: kind,
-    requestResource: resource,
-    subResource: subresource,
-    name,
-    namespace,
-    operation,
-    user,
-    dryRun,
-    options,
-  }
 }
 
 /**

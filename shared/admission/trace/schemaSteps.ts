@@ -1,26 +1,25 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
-import { defaultsVersion, withDefaults } from '../defaults/index.ts'
-import { definitionProblems } from '../definitions/index.ts'
-import { sameJson } from '../patch/index.ts'
-import { registrationProblems } from '../registration/index.ts'
+import { kindOf } from '#shared/admission/evaluation/versions.ts'
+import { badRequest } from '#shared/admission/model/statuses.ts'
+import { registrationProblems } from '#shared/admission/validation/problems.ts'
+import { definitionProblems } from '#shared/apiserver/crd/problems.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import type { SchemaKnown, TraceStep } from '#shared/apiserver/request/types.ts'
+import { type ValidateOptions, validateAgainst } from '#shared/apiserver/schema/builtIn.ts'
+import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
+import { builtInMetadataProblems } from '#shared/apiserver/schema/metadata.ts'
 import {
-  builtInMetadataProblems,
-  type CustomKind,
   type FieldProblem,
   type FieldValidation,
   statusOf,
-  type ValidateOptions,
-  validateAgainst,
   warningsOf,
-} from '../schema/index.ts'
-import { validateKind } from '../validation/index.ts'
-import { podWarnings } from '../warnings/index.ts'
+} from '#shared/apiserver/schema/problem.ts'
+import { validateKind } from '#shared/apiserver/validation/kinds.ts'
+import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
+import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { received } from './received.ts'
 import type { Run } from './run.ts'
-import { badRequest } from './statuses.ts'
-import type { SchemaKnown, TraceStep } from './types.ts'
-import { kindOf } from './versions.ts'
 
 /** Whether a request carries an object that is decoded and validated by a schema. */
 function isWritten(run: Run): boolean {

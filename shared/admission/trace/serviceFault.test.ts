@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Known, KubeObject } from '../../kube/index.ts'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import type { Known, KubeObject } from '#shared/kube/index.ts'
+import { namespaceNamed, requestOf, webhooks, worldOf } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
-import type { Trace } from './types.ts'
-import { namespaceNamed, requestOf, webhooks, worldOf } from './world.fixture.ts'
 
 const service = (spec: object = { ports: [{ port: 443 }] }): KubeObject =>
   ({ apiVersion: 'v1', kind: 'Service', metadata: { name: 's', namespace: 'ops' }, spec }) as KubeObject

@@ -1,7 +1,7 @@
-import type { Known } from '../../kube/index.ts'
-import { callPathOf } from '../call-path.ts'
-import { callAddress, serviceOf, type Webhook } from '../webhooks.ts'
-import type { World } from './types.ts'
+import { callPathOf } from '#shared/admission/inventory/callPath.ts'
+import { callAddress, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
+import type { World } from '#shared/apiserver/request/types.ts'
+import type { Known } from '#shared/kube/index.ts'
 
 /** Why a call cannot come through, whatever it is about. */
 export interface ServiceFault {

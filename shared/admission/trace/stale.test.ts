@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { worldOf } from '#test/support/admission/traceCluster.ts'
 import { staleText } from './stale.ts'
 import { traceRequest } from './traceRequest.ts'
-import { worldOf } from './world.fixture.ts'
 
 const since = Date.UTC(2026, 2, 1, 17, 3, 22)
 const request = {

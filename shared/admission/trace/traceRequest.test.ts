@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { AppErrorBody } from '../../errors/index.ts'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { TraceRequest } from './types.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
   info,
@@ -15,7 +14,8 @@ import {
   served,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 const trace = (objects: readonly KubeObject[], request: Partial<TraceRequest> = {}, parts: Parts = {}) =>

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { TraceRequest } from './types.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
   json,
@@ -12,7 +11,8 @@ import {
   requestOf,
   rule,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 

@@ -1,6 +1,9 @@
-import type { Policy } from '../policies.ts'
-import { type Decided, decideValidations, type Refusal } from './decisions.ts'
-import { usesAny } from './evaluate.ts'
+import { type Decided, decideValidations, type Refusal } from '#shared/admission/evaluation/decisions.ts'
+import { usesAny } from '#shared/admission/evaluation/evaluate.ts'
+import { requestNamespace, surroundingsOf, withNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import type { Policy } from '#shared/admission/model/policies.ts'
+import { forbidden, structJson } from '#shared/admission/model/statuses.ts'
+import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import {
   type ConfigurationError,
   configurationText,
@@ -9,9 +12,6 @@ import {
   policyStep,
 } from './invocations.ts'
 import type { Rejection, Run } from './run.ts'
-import { forbidden, structJson } from './statuses.ts'
-import { requestNamespace, surroundingsOf, withNamespace } from './surroundings.ts'
-import type { Certainty, TraceStatus, TraceStep } from './types.ts'
 
 const codes: ReadonlyMap<string, number> = new Map([
   ['Forbidden', 403],

@@ -1,7 +1,7 @@
-import type { CompiledWebhook } from './compiled.ts'
+import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
+import { internalError } from '#shared/admission/model/statuses.ts'
+import type { Certainty, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Rejection, Run } from './run.ts'
-import { internalError } from './statuses.ts'
-import type { Certainty, TraceStatus, TraceStep } from './types.ts'
 import { branchesOf, call, unknownResponse } from './webhookCall.ts'
 import { asOf, type Selection, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
 

@@ -1,12 +1,18 @@
-import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import type { Match } from '../matching/index.ts'
-import type { Webhook } from '../webhooks.ts'
+import { convertedTo } from '#shared/admission/evaluation/versions.ts'
+import type { Match } from '#shared/admission/matching/result.ts'
+import { badRequest } from '#shared/admission/model/statuses.ts'
+import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import type {
+  Branch,
+  TraceStatus,
+  TraceStep,
+  WebhookAnswer,
+  WebhookCall,
+} from '#shared/apiserver/request/types.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import { allowedOutcome, predictWebhook } from './engineSteps.ts'
 import { branch, type Run } from './run.ts'
 import { serviceFault } from './serviceFault.ts'
-import { badRequest } from './statuses.ts'
-import type { Branch, TraceStatus, TraceStep, WebhookAnswer, WebhookCall } from './types.ts'
-import { convertedTo } from './versions.ts'
 
 /**
  * What came of calling a webhook, before any patch of it is applied. `isAnswered` where the webhook was asked

@@ -1,12 +1,18 @@
-import { itemsOf } from '../../kube/index.ts'
-import { type Match, matchWebhook } from '../matching/index.ts'
-import { byteOrder, type WebhookPhase } from '../webhooks.ts'
-import type { CompiledWebhook } from './compiled.ts'
-import { type ConditionsOutcome, evaluateConditions, noVariables, usesAny } from './evaluate.ts'
+import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
+import {
+  type ConditionsOutcome,
+  evaluateConditions,
+  noVariables,
+  usesAny,
+} from '#shared/admission/evaluation/evaluate.ts'
+import { forConditions, surroundingsOf } from '#shared/admission/evaluation/surroundings.ts'
+import type { Match } from '#shared/admission/matching/result.ts'
+import { matchWebhook } from '#shared/admission/matching/webhook.ts'
+import { forbiddenNamed } from '#shared/admission/model/statuses.ts'
+import { byteOrder, type WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import { itemsOf } from '#shared/kube/index.ts'
 import { type Run, unlessChanged } from './run.ts'
-import { forbiddenNamed } from './statuses.ts'
-import { forConditions, surroundingsOf } from './surroundings.ts'
-import type { ExpressionTrace, TraceStatus, TraceStep } from './types.ts'
 
 const kinds: Readonly<Record<WebhookPhase, string>> = {
   mutating: 'MutatingWebhookConfiguration',

@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { TraceRequest, WebhookAnswer, WebhookCall } from './types.ts'
-import { json, namespaceNamed, outcomes, type Parts, requestOf, webhooks, worldOf } from './world.fixture.ts'
+import type { TraceRequest, WebhookAnswer, WebhookCall } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import {
+  json,
+  namespaceNamed,
+  outcomes,
+  type Parts,
+  requestOf,
+  webhooks,
+  worldOf,
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
 const allow: WebhookAnswer = { type: 'answered', allowed: true }

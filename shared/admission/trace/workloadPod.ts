@@ -1,3 +1,4 @@
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   at,
   isMapping,
@@ -7,8 +8,7 @@ import {
   objectsAt,
   textAt,
   withImplicitGroups,
-} from '../../kube/index.ts'
-import type { TraceRequest } from './types.ts'
+} from '#shared/kube/index.ts'
 
 /** Placeholders for values that exist only after the workload is stored. */
 const hash = 'xxxxxxxxxx'

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import { traceRequest } from './index.ts'
-import type { Trace, TraceRequest } from './types.ts'
+import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import {
   info,
   json,
@@ -14,7 +13,8 @@ import {
   served,
   webhooks,
   worldOf,
-} from './world.fixture.ts'
+} from '#test/support/admission/traceCluster.ts'
+import { traceRequest } from './traceRequest.ts'
 
 const number = { type: 'integer' }
 const schemaOf = (depth: object): object => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { plainEnvironment } from '../testing.ts'
+import { plainEnvironment } from '#test/support/cel.ts'
 import { typeText } from './types.ts'
 
 const typeOf = (source: string): string => {

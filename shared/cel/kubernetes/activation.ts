@@ -1,11 +1,6 @@
-import type { GroupVersionKind } from '../../kube/index.ts'
-import {
-  type AuthorizationLookup,
-  authorizerOf,
-  type ResourceAttributes,
-  resourceCheckOf,
-  type Subject,
-} from '../libraries/index.ts'
+import type { GroupVersionKind } from '#shared/kube/index.ts'
+import type { AuthorizationLookup, ResourceAttributes, Subject } from '#shared/rbac/request.ts'
+import { authorizerOf, resourceCheckOf } from '../libraries/authorizer.ts'
 import type { Activation } from '../run/frame.ts'
 import { fromJson } from '../values/json.ts'
 import type { Result, Value } from '../values/value.ts'

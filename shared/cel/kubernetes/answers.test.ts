@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AuthorizationQuestion } from '../libraries/index.ts'
+import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { KnownAnswers, reviewSpec } from './index.ts'
 
 const ada = { username: 'ada', groups: ['devs'], extra: new Map([['scopes', ['a']]]) }

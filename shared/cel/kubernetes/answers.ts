@@ -3,7 +3,7 @@ import type {
   AuthorizationLookup,
   AuthorizationQuestion,
   ResourceAttributes,
-} from '../libraries/index.ts'
+} from '#shared/rbac/request.ts'
 
 /**
  * Answers of an authorizer that are known already. Evaluate with `lookUp`; where the outcome is

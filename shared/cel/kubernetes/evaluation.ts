@@ -1,5 +1,6 @@
+import type { AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { type Compiled, perExpressionLimit } from '../environment.ts'
-import { type AuthorizationQuestion, UnansweredQuestion } from '../libraries/index.ts'
+import { UnansweredQuestion } from '../libraries/authorizer.ts'
 import type { Observed } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
 import { type AdmissionInput, admissionActivation } from './activation.ts'

@@ -1,4 +1,4 @@
-import { quoteGo } from '../../words/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { isWrittenList, JoinedList, StringList } from '../values/containers.ts'
 import { goLiteral, goPlain, goQuoted, pointer } from '../values/goText.ts'
 import { goTypeName } from '../values/goTypes.ts'

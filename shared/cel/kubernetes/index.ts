@@ -4,26 +4,6 @@
  * the validation rules of custom resources (`RuleCompiler`), whose values are typed by a schema.
  */
 
-export type {
-  AuthorizationAnswer,
-  AuthorizationLookup,
-  AuthorizationQuestion,
-  ResourceAttributes,
-  Subject,
-} from '../libraries/index.ts'
-export {
-  type Amount,
-  addAmounts,
-  compareAmounts,
-  integerAmount,
-  isFourInSix,
-  negated,
-  parseAddress,
-  parseAmount,
-  printAddress,
-  printAmount,
-  roundedUp,
-} from '../libraries/index.ts'
 export {
   type AdmissionInput,
   type GroupVersionResource,
@@ -44,5 +24,5 @@ export { readSchema } from './schema.ts'
 export { declareSchema } from './schemaTypes.ts'
 export { typedValue } from './schemaValues.ts'
 export { providerOf } from './structs.ts'
-export { type Json, type JsonObject, patchJson } from './toJson.ts'
+export { patchJson } from './toJson.ts'
 export { DeclaredVariables } from './variables.ts'

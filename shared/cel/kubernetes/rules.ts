@@ -1,4 +1,4 @@
-import { once } from '../../flow/index.ts'
+import { once } from '#shared/async/index.ts'
 import { type Type, types } from '../check/types.ts'
 import { type Compiled, Environment, type Evaluation, perExpressionLimit } from '../environment.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'

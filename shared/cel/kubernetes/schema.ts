@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, ownValue } from '../../kube/index.ts'
+import { type Fields, fieldsOf, ownValue } from '#shared/kube/index.ts'
 
 /** A schema of OpenAPI or of a custom resource, as far as values and their types go. */
 export interface Schema {

@@ -1,5 +1,5 @@
-import { once } from '../../flow/index.ts'
-import { isJsonObject } from '../../kube/index.ts'
+import { once } from '#shared/async/index.ts'
+import { isJsonObject } from '#shared/kube/index.ts'
 import { mapKey } from '../values/containers.ts'
 import { parseDuration, parseTimestamp } from '../values/time.ts'
 import {

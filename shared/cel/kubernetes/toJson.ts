@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from '../../kube/index.ts'
+import type { Json, JsonObject } from '#shared/kube/index.ts'
 import { JoinedList } from '../values/containers.ts'
 import { showValue } from '../values/show.ts'
 import { printDuration, printTimestamp } from '../values/time.ts'
@@ -177,5 +177,3 @@ function sourceOf(value: Value, type: string): string {
   const isPlain = typeof value === 'boolean' || value instanceof ListValue || value instanceof MapValue
   return isPlain ? type : `'${shortNames.get(type) ?? type}'`
 }
-
-export type { Json, JsonObject }

@@ -1,14 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
 import { Environment } from '../environment.ts'
 import { CelError } from '../values/value.ts'
-import {
-  type AuthorizationAnswer,
-  type AuthorizationQuestion,
-  authorizerOf,
-  authorizerType,
-  kubernetesLibraries,
-  UnansweredQuestion,
-} from './index.ts'
+import { authorizerOf, authorizerType, UnansweredQuestion } from './authorizer.ts'
+import { kubernetesLibraries } from './index.ts'
 
 const environment = new Environment({
   minor: 36,

@@ -1,7 +1,3 @@
-import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
-import { traversalFactor } from '../run/sizes.ts'
-import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import {
   isFourInSix,
   isSameAddress,
@@ -9,11 +5,15 @@ import {
   type Network,
   parseNetwork,
   printAddress,
-} from './address.ts'
+} from '#shared/ip/address.ts'
+import { quoteGo } from '#shared/text/index.ts'
+import { types } from '../check/types.ts'
+import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import { traversalFactor } from '../run/sizes.ts'
+import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { nominal, oneTraversal, plainSize } from './costs.ts'
 import { global, member } from './define.ts'
 import { IpValue, ipType, readIp } from './ip.ts'
-import { quoteGo } from './quote.ts'
 
 export const cidrType = types.opaque('net.CIDR')
 const { bool, int, string } = types

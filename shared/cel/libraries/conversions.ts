@@ -1,4 +1,4 @@
-import { decodeUtf8 } from '../../words/index.ts'
+import { decodeUtf8 } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { codePoints, sizeOf, traversalFactor } from '../run/sizes.ts'

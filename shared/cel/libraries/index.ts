@@ -21,30 +21,6 @@ import { formatFunction } from './stringFormat.ts'
 import { joinFunctions, oldJoinFunctions, quoteFunction, stringFunctions } from './strings.ts'
 import { urlFunctions } from './urls.ts'
 
-export { isFourInSix, parseAddress, printAddress } from './address.ts'
-export {
-  type Amount,
-  addAmounts,
-  compareScaled as compareAmounts,
-  integerAmount,
-  negated,
-  parseAmount,
-  printAmount,
-  roundedUp,
-} from './amount.ts'
-export {
-  type AuthorizationAnswer,
-  type AuthorizationLookup,
-  type AuthorizationQuestion,
-  authorizerOf,
-  authorizerType,
-  type ResourceAttributes,
-  resourceCheckOf,
-  resourceCheckType,
-  type Subject,
-  UnansweredQuestion,
-} from './authorizer.ts'
-
 /** Libraries in the order in which the server adds them: signatures are tried in it. */
 export const kubernetesLibraries: readonly Library[] = [
   { since: 0, functions: urlFunctions },

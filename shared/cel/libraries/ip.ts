@@ -1,10 +1,10 @@
+import { type Address, isFourInSix, isSameAddress, parseAddress, printAddress } from '#shared/ip/address.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { type Address, isFourInSix, isSameAddress, parseAddress, printAddress } from './address.ts'
 import { nominal, oneTraversal, twoTraversals } from './costs.ts'
 import { global, member } from './define.ts'
-import { quoteGo } from './quote.ts'
 
 export const ipType = types.opaque('net.IP')
 const { bool, int, string } = types

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { reportBudget } from '../../../test/support/budget.ts'
+import { reportBudget } from '#test/support/budget.ts'
 import { Environment } from '../environment.ts'
 import { showValue } from '../values/show.ts'
 import { CelError } from '../values/value.ts'

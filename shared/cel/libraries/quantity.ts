@@ -1,6 +1,3 @@
-import { types } from '../check/types.ts'
-import type { FunctionDefinition } from '../run/functions.ts'
-import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import {
   type Amount,
   addAmounts,
@@ -11,7 +8,10 @@ import {
   negated,
   parseAmount,
   printAmount,
-} from './amount.ts'
+} from '#shared/quantity/quantity.ts'
+import { types } from '../check/types.ts'
+import type { FunctionDefinition } from '../run/functions.ts'
+import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { nominal, oneTraversal } from './costs.ts'
 import { global, member } from './define.ts'
 

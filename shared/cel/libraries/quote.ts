@@ -1,6 +1,4 @@
-import { shortEscapes } from '../../words/index.ts'
-
-export { quoteGo } from '../../words/index.ts'
+import { shortEscapes } from '#shared/text/index.ts'
 
 /** A literal of the expression language: control characters that have a letter get it, all else stays. */
 export function quoteCel(text: string): string {

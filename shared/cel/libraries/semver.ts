@@ -1,10 +1,10 @@
+import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { nominal, oneTraversal } from './costs.ts'
 import { global, member } from './define.ts'
-import { quoteGo } from './quote.ts'
 
 const semverType = types.struct('kubernetes.Semver')
 const { bool, int, string } = types

@@ -1,4 +1,4 @@
-import { decodeUtf8 } from '../../words/index.ts'
+import { decodeUtf8, quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
@@ -21,7 +21,6 @@ import { oneTraversal } from './costs.ts'
 import { member } from './define.ts'
 import { type Clause, clauseFaults, readTemplate } from './formatTemplate.ts'
 import { fixed, plainFixed, scientific } from './localeNumbers.ts'
-import { quoteGo } from './quote.ts'
 
 /**
  * `string.format(list)` as version 2 of cel-go’s strings library has it, in the locale en_US: `%f` groups

@@ -1,5 +1,5 @@
-import { parseAddress } from './address.ts'
-import { quoteGo } from './quote.ts'
+import { parseAddress } from '#shared/ip/address.ts'
+import { quoteGo } from '#shared/text/index.ts'
 
 /** A URL taken apart as Go’s `net/url` does. Texts hold one character for each byte of UTF-8. */
 export interface UrlParts {

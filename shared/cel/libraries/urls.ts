@@ -1,10 +1,10 @@
+import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { EntriesMap, StringList } from '../values/containers.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { nominal, oneTraversal } from './costs.ts'
 import { global, member } from './define.ts'
-import { quoteGo } from './quote.ts'
 import {
   escapedPath,
   fromBytes,

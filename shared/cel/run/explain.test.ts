@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { evaluateOn, plainEnvironment } from '../testing.ts'
+import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
 import { explain } from './explain.ts'
 
 const object = {

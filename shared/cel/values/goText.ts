@@ -1,4 +1,4 @@
-import { quoteGo } from '../../words/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { isWrittenList, StringList } from './containers.ts'
 import { goTypeName } from './goTypes.ts'
 import { showValue } from './show.ts'

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import { RE2JS } from 're2js'
-import { errorMessage } from '../../errors/index.ts'
+import { errorMessage } from '#shared/errors/index.ts'
 import { CelError } from './value.ts'
 
 const compiled = new LRUCache<string, RE2JS | CelError>({ max: 500, memoMethod: compile })

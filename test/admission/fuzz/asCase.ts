@@ -1,5 +1,5 @@
 import { stringify } from 'yaml'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Expectation } from '../case.ts'
 import type { Observed } from '../expectation.ts'
 import type { Recorded } from '../recording.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../../cluster/harness/index.ts'
 import type { CaseRequest } from '../case.ts'
 import { Dice } from './dice.ts'

@@ -1,4 +1,4 @@
-import type { Trace, TraceStep } from '../../../shared/admission/trace/index.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Observed, ObservedCall } from '../expectation.ts'
 import { fieldsOf } from '../json.ts'
 import { isPassedOver, observedOf, tracesOf, warningsOf } from '../librarySide.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Dice } from './dice.ts'
 
 type Fields = Readonly<Record<string, unknown>>

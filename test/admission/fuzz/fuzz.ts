@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 import { customResources, pathOf, placeOf } from '../address.ts'
 import { readBase, readDocuments } from '../base.ts'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../../cluster/harness/index.ts'
 import { hookAuthority, hookUrl } from '../case.ts'
 import type { Dice } from './dice.ts'

@@ -2,9 +2,9 @@
 // built-in kinds.
 //
 //	defaults types     prints the Go types behind the kinds and their static
-//	                   defaults: what shared/admission/defaults is made of
+//	                   defaults: what shared/apiserver/defaults is made of
 //	defaults           reads one JSON question a line and writes one JSON answer
-//	                   a line: the oracle that shared/admission/defaults is held
+//	                   a line: the oracle that shared/apiserver/defaults is held
 //	                   against
 package main
 

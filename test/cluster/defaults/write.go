@@ -11,7 +11,7 @@ import (
 	"k8s.io/component-base/version"
 )
 
-// document is what shared/admission/defaults reads.
+// document is what shared/apiserver/defaults reads.
 type document struct {
 	// Version of Kubernetes that all is of.
 	Version string `json:"version"`

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { diffTexts } from '../../../shared/diff/index.ts'
+import { diffTexts } from '#shared/diff/index.ts'
 import { expect } from '../fixtures.ts'
 import { test } from './harness.ts'
 

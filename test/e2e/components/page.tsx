@@ -1,5 +1,5 @@
 /** The script of the component test page. To test another component, add it to `components`. */
-import '../../../renderer/ui/base.css'
+import '#renderer/components/ui/base.css'
 import { Box } from 'lucide-react'
 import {
   type ComponentProps,
@@ -12,17 +12,18 @@ import {
 } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { comparedSteps } from '../../../renderer/admission/trace/comparison.ts'
-import { StepDetail } from '../../../renderer/admission/trace/StepDetail.tsx'
-import { StepList } from '../../../renderer/admission/trace/StepList.tsx'
-import { groupSteps } from '../../../renderer/admission/trace/stepGroups.ts'
-import { DiffView } from '../../../renderer/diff/index.ts'
-import { type GraphEdge, type GraphNode, GraphView } from '../../../renderer/graph/index.ts'
-import { useScrollPlace } from '../../../renderer/resources/list/useScrollPlace.ts'
-import { type Subject, SubjectProvider } from '../../../renderer/resources/object/subject.ts'
-import { SummaryTab } from '../../../renderer/resources/object/summary/SummaryTab.tsx'
-import { CheatSheet } from '../../../renderer/shell/CheatSheet.tsx'
-import type { TraceStep } from '../../../shared/admission/index.ts'
+import { DiffView } from '#renderer/components/diff/DiffView.tsx'
+import { GraphView } from '#renderer/components/graph/GraphView.tsx'
+import type { GraphEdge, GraphNode } from '#renderer/components/graph/model.ts'
+import { comparedSteps } from '#renderer/features/admission/trace/comparison.ts'
+import { StepDetail } from '#renderer/features/admission/trace/StepDetail.tsx'
+import { StepList } from '#renderer/features/admission/trace/StepList.tsx'
+import { groupSteps } from '#renderer/features/admission/trace/stepGroups.ts'
+import { useScrollPlace } from '#renderer/features/resources/list/useScrollPlace.ts'
+import { type Subject, SubjectProvider } from '#renderer/features/resources/object/subject.ts'
+import { SummaryTab } from '#renderer/features/resources/object/summary/SummaryTab.tsx'
+import { CheatSheet } from '#renderer/shell/CheatSheet.tsx'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
 
 // Props arrive as JSON, so these wrappers supply the callbacks, state and context.
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
-import { type KubeObject, parseApiVersion } from '../../../shared/kube/index.ts'
+import { type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import { expect, expectAccessible } from '../fixtures.ts'
 import { test } from './harness.ts'
 

@@ -1,4 +1,4 @@
-import { traceRequest } from '../../../shared/admission/trace/traceRequest.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import {
   binding,
   namespaceNamed,
@@ -7,7 +7,7 @@ import {
   rule,
   webhooks,
   worldOf,
-} from '../../../shared/admission/trace/world.fixture.ts'
+} from '../../support/admission/traceCluster.ts'
 import { expect } from '../fixtures.ts'
 import { openFolds } from '../trace.ts'
 import { test } from './harness.ts'

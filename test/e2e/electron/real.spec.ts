@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
+import { maxElectronMemoryMb } from '#main/platform/workers/spawn.ts'
 import { electronBinary } from '../../../build/electron.ts'
-import { maxElectronMemoryMb } from '../../../main/workers/spawn.ts'
 import { startOnElectron } from '../../electron/real.ts'
 import { openPods } from '../navigation.ts'
 import { desktopJourneys, quitClean } from './journeys.ts'

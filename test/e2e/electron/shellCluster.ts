@@ -2,9 +2,9 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { singleContext } from '../../../main/session/fixture/kubeconfig.ts'
-import { TestServer } from '../../../main/session/fixture/server.ts'
-import { startSample } from '../../../main/snapshot/start.ts'
+import { startSample } from '#main/offline/snapshot/start.ts'
+import { singleContext } from '../../support/session/kubeconfig.ts'
+import { TestServer } from '../../support/session/server.ts'
 
 export interface ShellCluster {
   /** A home folder whose kubeconfig has one context, `corp`. */

@@ -2,9 +2,9 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { execUser, singleContext } from '../../../main/session/fixture/kubeconfig.ts'
-import { TestServer } from '../../../main/session/fixture/server.ts'
 import { startOnStandIn } from '../../electron/standIn.ts'
+import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
+import { TestServer } from '../../support/session/server.ts'
 import { choose } from './journeys.ts'
 
 test("stand-in: uses the login shell's variables and opens only a plugin's own links", async () => {

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { json, TestServer } from '../../../main/session/fixture/server.ts'
 import type { Desktop } from '../../electron/desktop.ts'
 import { recorded, startOnStandIn } from '../../electron/standIn.ts'
+import { json, TestServer } from '../../support/session/server.ts'
 import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
 
 test.skip(process.platform !== 'linux', 'AppImages exist only on Linux')

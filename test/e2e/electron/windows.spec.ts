@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
-import { settingsFolder } from '../../../main/settings/folder.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop } from '../../electron/desktop.ts'
 import { recorded, startOnStandIn } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'

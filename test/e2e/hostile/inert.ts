@@ -35,7 +35,7 @@ export function hiddenTexts(page: Page): Promise<readonly string[]> {
   })
 }
 
-/** A longer text would stop the page while it is laid out; see renderer/jsx. */
+/** A longer text would stop the page while it is laid out; see renderer/platform/jsx. */
 const mostText = 60_000
 
 function longestText(page: Page): Promise<number> {

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { isSoak } from '../../support/soak.ts'
 import { allAttacks, attacks, hostileMap, mega } from './strings.ts'
 

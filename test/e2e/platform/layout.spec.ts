@@ -1,7 +1,7 @@
 /** Set LAYOUT_SHOTS to a folder to save every screen in both themes. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { routes } from '../../../renderer/routing/routes.ts'
+import { routes } from '#renderer/routing/routes.ts'
 import { pathOf } from '../../support/platform/api.ts'
 import { admission, object, rule } from '../../support/platform/objects.ts'
 import { layoutFaults } from '../layoutFaults.ts'

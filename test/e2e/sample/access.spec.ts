@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
-import { accessRequest, minimalGrant, userSubject } from '../../../shared/rbac/index.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 

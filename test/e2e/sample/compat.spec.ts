@@ -1,7 +1,7 @@
 /** The settings folders of releases 1 (00fd7aa) and 2 (434f9b4), recorded by test/compat/record.ts. */
 import { cp, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { settingsFolder } from '../../../main/settings/index.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { connectClient } from '../../client/index.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { startApp } from '../app.ts'

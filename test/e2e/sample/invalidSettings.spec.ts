@@ -1,6 +1,6 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { settingsFolder } from '../../../main/settings/folder.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods, openTabs, runCommand } from '../navigation.ts'

@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { settingsFolder } from '../../../main/settings/folder.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startFleet } from '../fleet.ts'

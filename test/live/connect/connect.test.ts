@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { createGzip } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import {
   Authority,
   execUser,
@@ -15,8 +16,7 @@ import {
   printCredential,
   singleContext,
   TestIssuer,
-} from '../../../main/session/fixture/index.ts'
-import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+} from '../../support/session/index.ts'
 import { warmCli } from '../../support/warmCli.ts'
 import { startWriting } from '../writesEngine.ts'
 import { type Client, type RunOptions, runClient } from './clients.ts'

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import http, { type IncomingMessage, type ServerResponse } from 'node:http'
 import https from 'node:https'
 import type { AddressInfo } from 'node:net'
-import type { Pair } from '../../../main/session/fixture/certificates.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
+import type { Pair } from '../../support/session/certificates.ts'
 
 /** Forwards the request as the cluster admin. `respond` may take over the response. */
 type Forward = (respond?: (upstream: IncomingMessage) => void) => void

@@ -1,8 +1,9 @@
 /** Collects what each view and command says about objects, and finds the statements that differ. */
-import { statusOf } from '../../../shared/admission/catalog/index.ts'
-import type { ClusterProblem, ResourceMap } from '../../../shared/ipc/index.ts'
-import { healthOf } from '../../../shared/kinds/index.ts'
-import { type KubeObject, type ObjectRef, parseApiVersion } from '../../../shared/kube/index.ts'
+
+import type { ClusterProblem, ResourceMap } from '#shared/ipc/index.ts'
+import { healthOf } from '#shared/kinds/index.ts'
+import { type KubeObject, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
+import { statusOf } from '#shared/policy/catalog/catalog.ts'
 import { collectionOf } from '../../support/platform/api.ts'
 import { release } from '../../support/platform/index.ts'
 import {

@@ -1,6 +1,6 @@
 /** What the problem list must say, once the oracle has confirmed which requests fail. */
-import type { ClusterProblem } from '../../../shared/ipc/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { ClusterProblem } from '#shared/ipc/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Fault } from '../../support/platform/faults.ts'
 import { deployment } from '../../support/platform/objects.ts'
 

@@ -1,20 +1,18 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { FileReader } from '../../../main/snapshot/reading/fileReader.ts'
-import { Intake } from '../../../main/snapshot/reading/intake.ts'
-import { BuiltInKinds } from '../../../main/snapshot/reading/kinds.ts'
-import { defaultLimits } from '../../../main/snapshot/reading/limits.ts'
-import { LogFiles } from '../../../main/snapshot/reading/logFiles.ts'
-import { Problems } from '../../../main/snapshot/reading/problems.ts'
-import { parseExact } from '../../../shared/kube/index.ts'
-import {
-  decodeText,
-  fillEmptyLabels,
-  listItems,
-  parseManifest,
-  readObjects,
-} from '../../../shared/manifest/index.ts'
+import { FileReader } from '#main/offline/snapshot/reading/fileReader.ts'
+import { Intake } from '#main/offline/snapshot/reading/intake.ts'
+import { BuiltInKinds } from '#main/offline/snapshot/reading/kinds.ts'
+import { defaultLimits } from '#main/offline/snapshot/reading/limits.ts'
+import { LogFiles } from '#main/offline/snapshot/reading/logFiles.ts'
+import { Problems } from '#main/offline/snapshot/reading/problems.ts'
+import { parseExact } from '#shared/kube/index.ts'
+import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
+import { decodeText } from '#shared/manifest/encoding.ts'
+import { listItems } from '#shared/manifest/lists.ts'
+import { readObjects } from '#shared/manifest/objects.ts'
+import { parseManifest } from '#shared/manifest/parse.ts'
 import { oraclePath } from '../needs.ts'
 
 export interface Reading {

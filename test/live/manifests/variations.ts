@@ -1,4 +1,4 @@
-import { isMapping } from '../../../shared/kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import type { Draw } from '../patchRandom.ts'
 
 /** Unquoted scalars whose type depends on the YAML dialect. */

@@ -1,5 +1,5 @@
 /** A run of every CLI command, or the reason why it needs none. */
-import { at, listAt } from '../../../shared/kube/index.ts'
+import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
 import { type Answer, factsOf } from './answers.ts'
 import { change, deniedPod, pastedError } from './streams.ts'

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
 import { json } from 'node:stream/consumers'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface Fault {
   readonly type: 'forbid' | 'outage' | 'corrupt'

@@ -1,9 +1,9 @@
 /** A question for every stream of the protocol, or the reason why it needs none. */
-import { settledValue } from '../../../main/cli/settled.ts'
-import type { Engine } from '../../../main/engine.ts'
-import { AppError, errorBody, isAppError } from '../../../shared/errors/index.ts'
-import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '../../../shared/ipc/index.ts'
-import { isBuiltInGroup } from '../../../shared/kinds/index.ts'
+import { settledValue } from '#main/cli/settled.ts'
+import type { Engine } from '#main/engine/engine.ts'
+import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
+import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
+import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { type Answer, factsOf } from './answers.ts'
 
 export interface Target {

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { Agent, request } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 
 export function collectionOf({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {

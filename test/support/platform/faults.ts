@@ -1,6 +1,6 @@
 /** Ways to break the platform fixture, each with its repair. */
 import assert from 'node:assert/strict'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { upgradeRelease } from '../realistic/index.ts'
 import { pathOf, retry } from './api.ts'
 import { hosts, type Malfunction } from './backends.ts'

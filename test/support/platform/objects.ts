@@ -1,5 +1,5 @@
 /** The project's own objects in the platform fixture. */
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { definitions } from '../realistic/definitions.ts'
 
 export const admission = 'admissionregistration.k8s.io/v1'

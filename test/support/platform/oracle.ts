@@ -1,6 +1,6 @@
 /** Asks the real API server which requests fail. */
 import assert from 'node:assert/strict'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { type Api, collectionOf, retry } from './api.ts'
 import { container, database, deployment, object } from './objects.ts'
 

@@ -1,5 +1,7 @@
 /** Gatekeeper's engine-wide settings: excluded namespaces and replicated data. */
 
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
 import {
   apiVersionOf,
   at,
@@ -10,9 +12,7 @@ import {
   listAt,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
-import type { NamespaceCondition } from '../../catalog/types.ts'
-import { goJson } from '../../values/index.ts'
+} from '#shared/kube/index.ts'
 import { type Matcher, no } from '../matcher.ts'
 import type { EngineObjects, Installation } from '../model.ts'
 import { namesCondition } from '../outcomes.ts'

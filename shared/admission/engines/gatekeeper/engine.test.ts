@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest'
-import { type KubeObject, objectOf } from '../../../kube/index.ts'
-import { clusterOf, creating, deployment, evaluate, objectNamed, pod } from '../engines.fixture.ts'
-import { engineResponse, readEngines } from '../index.ts'
+import { type KubeObject, objectOf } from '#shared/kube/index.ts'
+import {
+  clusterOf,
+  creating,
+  deployment,
+  evaluate,
+  objectNamed,
+  pod,
+} from '#test/support/admission/engines.ts'
+import { engineResponse, readEngines } from '../engine.ts'
 
 const cel = {
   engine: 'K8sNativeValidation',

@@ -1,4 +1,4 @@
-import { once } from '../../../flow/index.ts'
+import { once } from '#shared/async/index.ts'
 import {
   apiVersionOf,
   at,
@@ -8,7 +8,7 @@ import {
   listAt,
   listOf,
   textAt,
-} from '../../../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { allOf, always, labelsOf, type Matcher, type Mismatch, no } from '../matcher.ts'
 import type {
   EnforcementPoint,

@@ -1,5 +1,7 @@
 /** `spec.match` of constraints and mutators. Source: gatekeeper, pkg/mutation/match. */
 
+import type { Rule } from '#shared/admission/model/rules.ts'
+import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
 import {
   at,
   type Fields,
@@ -10,10 +12,7 @@ import {
   stringOf,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
-import type { NamespaceCondition } from '../../catalog/types.ts'
-import type { Rule } from '../../rules.ts'
-import { readSelector } from '../../selectors.ts'
+} from '#shared/kube/index.ts'
 import { allOf, always, labelsOf, type Matcher, no, notListed, onObject, testSelector } from '../matcher.ts'
 import { namesCondition, selectorCondition } from '../outcomes.ts'
 

@@ -1,11 +1,11 @@
 /** Builds the queries that opa runs for a Rego template, and reads their answers. */
-import { requestJson } from '../../../cel/kubernetes/index.ts'
-import { once } from '../../../flow/index.ts'
-import type { JsonObject } from '../../../kube/index.ts'
-import { attributesOf } from '../../trace/run.ts'
-import { hiddenText } from '../../trace/secrecy.ts'
-import { requestNamespace } from '../../trace/surroundings.ts'
-import { goJson } from '../../values/index.ts'
+
+import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
+import { attributesOf, requestNamespace } from '#shared/admission/evaluation/surroundings.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
+import { once } from '#shared/async/index.ts'
+import { requestJson } from '#shared/cel/kubernetes/index.ts'
+import type { JsonObject } from '#shared/kube/index.ts'
 import type { EngineContext, Outcome, RegoAnswer, RegoProgram } from '../model.ts'
 import { needsObject, notEvaluated } from '../outcomes.ts'
 

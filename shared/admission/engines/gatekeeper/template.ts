@@ -1,5 +1,7 @@
 /** A ConstraintTemplate's code. CEL takes precedence over Rego. Source: gatekeeper, pkg/drivers/k8scel. */
-import { once } from '../../../flow/index.ts'
+
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { once } from '#shared/async/index.ts'
 import {
   at,
   type Fields,
@@ -12,8 +14,7 @@ import {
   objectOf,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
-import type { TraceRequest } from '../../trace/types.ts'
+} from '#shared/kube/index.ts'
 import type { EngineContext, EngineRule, Outcome } from '../model.ts'
 import { compileAsNative, evaluateAsNative, expressionsAt } from '../outcomes.ts'
 import { regoRunner } from './rego.ts'

@@ -10,7 +10,7 @@ import {
   listOf,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
+} from '#shared/kube/index.ts'
 import { filtersOf, kindsOf, parseKind } from './match.ts'
 
 export interface Controller {

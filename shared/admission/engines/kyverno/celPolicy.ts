@@ -1,8 +1,9 @@
 /** The kinds in `policies.kyverno.io`. ValidatingPolicy and MutatingPolicy are evaluated. */
-import { once } from '../../../flow/index.ts'
-import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '../../../kube/index.ts'
-import { matchPolicy } from '../../matching/index.ts'
-import { type Policy, readPolicy } from '../../policies.ts'
+
+import { matchPolicy } from '#shared/admission/matching/policy.ts'
+import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { once } from '#shared/async/index.ts'
+import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '#shared/kube/index.ts'
 import { type Mismatch, no } from '../matcher.ts'
 import type {
   EngineAction,

@@ -1,5 +1,6 @@
 /** Kyverno's engine-wide settings: its ConfigMap and the flags of its admission controller. */
 
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import {
   findObject,
   itemsOf,
@@ -8,8 +9,7 @@ import {
   listObjects,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
-import type { NamespaceCondition } from '../../catalog/types.ts'
+} from '#shared/kube/index.ts'
 import {
   always,
   type Matcher,

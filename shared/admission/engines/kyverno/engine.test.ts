@@ -1,8 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import type { KubeObject } from '../../../kube/index.ts'
-import { webhooks } from '../../trace/world.fixture.ts'
-import { readWebhooks } from '../../webhooks.ts'
-import { clusterOf, creating, deployment, evaluate, forbidden, objectNamed, pod } from '../engines.fixture.ts'
+import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import {
+  clusterOf,
+  creating,
+  deployment,
+  evaluate,
+  forbidden,
+  objectNamed,
+  pod,
+} from '#test/support/admission/engines.ts'
+import { webhooks } from '#test/support/admission/traceCluster.ts'
 import {
   engineResources,
   engineResponse,
@@ -10,7 +18,7 @@ import {
   isServedBy,
   namespaceConditions,
   readEngines,
-} from '../index.ts'
+} from '../engine.ts'
 
 const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
 const pods = { resources: { kinds: ['Pod'] } }

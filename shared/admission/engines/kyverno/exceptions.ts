@@ -1,5 +1,5 @@
 /** PolicyExceptions of both API groups. */
-import { at, fieldsOf, isSet, listAt, stringsOf, textAt, timeAt } from '../../../kube/index.ts'
+import { at, fieldsOf, isSet, listAt, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
 import { matchesWildcard } from '../matcher.ts'
 import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
 import { cachedByObject, notEvaluated } from '../outcomes.ts'

@@ -1,5 +1,7 @@
 /** ClusterPolicy, Policy and the cleanup policies. Only `validate.cel` is evaluated. */
-import { once } from '../../../flow/index.ts'
+
+import { operations, type Rule } from '#shared/admission/model/rules.ts'
+import { once } from '#shared/async/index.ts'
 import {
   at,
   type Fields,
@@ -13,8 +15,7 @@ import {
   resourceOfKind,
   stringsOf,
   textAt,
-} from '../../../kube/index.ts'
-import { operations, type Rule } from '../../rules.ts'
+} from '#shared/kube/index.ts'
 import { allOf, matchesWildcard } from '../matcher.ts'
 import type {
   EngineAction,

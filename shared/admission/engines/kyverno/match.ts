@@ -1,5 +1,7 @@
 /** `match` and `exclude` of Kyverno's legacy kinds. Source: kyverno, pkg/engine/utils/match.go. */
 
+import { type Labels, type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
   at,
@@ -12,10 +14,7 @@ import {
   stringsOf,
   textAt,
   textsAt,
-} from '../../../kube/index.ts'
-import type { NamespaceCondition } from '../../catalog/types.ts'
-import { type Labels, readSelector } from '../../selectors.ts'
-import type { TraceRequest } from '../../trace/types.ts'
+} from '#shared/kube/index.ts'
 import {
   allOf,
   always,

@@ -1,13 +1,20 @@
 /** Compiles and runs CEL in Kyverno's dialect. Source: kyverno, pkg/cel/policies/{vpol,mpol}/compiler. */
 import { LRUCache } from 'lru-cache'
-import type { Compiled } from '../../../cel/index.ts'
+import type { PolicyExpressions } from '#shared/admission/evaluation/compiled.ts'
+import { evaluateConditions, type Surroundings, TracedGroup } from '#shared/admission/evaluation/evaluate.ts'
+import { mutate } from '#shared/admission/evaluation/mutation.ts'
+import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
+import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
+import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'
+import type { Compiled } from '#shared/cel/index.ts'
 import {
   budgets,
   type KyvernoHost,
   kyvernoDialects,
   kyvernoValues,
   PolicyCompiler,
-} from '../../../cel/kubernetes/index.ts'
+} from '#shared/cel/kubernetes/index.ts'
 import {
   type Fields,
   findObject,
@@ -15,14 +22,7 @@ import {
   itemsOf,
   type LookedFor,
   parseApiVersion,
-} from '../../../kube/index.ts'
-import { type Policy, readPolicy } from '../../policies.ts'
-import type { PolicyExpressions } from '../../trace/compiled.ts'
-import { evaluateConditions, type Surroundings, TracedGroup } from '../../trace/evaluate.ts'
-import { mutate } from '../../trace/mutation.ts'
-import { hiddenText } from '../../trace/secrecy.ts'
-import type { ExpressionTrace } from '../../trace/types.ts'
-import { goJson } from '../../values/index.ts'
+} from '#shared/kube/index.ts'
 import type { EngineContext, Outcome } from '../model.ts'
 import { celInput, engineMinor, needsObject, notEvaluated, unknownInput } from '../outcomes.ts'
 

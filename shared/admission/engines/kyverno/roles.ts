@@ -1,5 +1,5 @@
-import type { Subject } from '../../../cel/kubernetes/index.ts'
-import { gapOf, itemsOf, listAt, textAt } from '../../../kube/index.ts'
+import { gapOf, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
+import type { Subject } from '#shared/rbac/request.ts'
 import type { UserRoles } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 

@@ -1,7 +1,7 @@
 /** Fields that Kyverno's legacy and CEL kinds share. */
 
-import { type KubeObject, textAt } from '../../../kube/index.ts'
-import type { NamespaceCondition } from '../../catalog/types.ts'
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { always, type Matcher, no } from '../matcher.ts'
 import type { EngineResource } from '../model.ts'
 import { namesCondition } from '../outcomes.ts'

@@ -1,0 +1,81 @@
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
+
+/** Average spacing of background requests. Leaves room for a pair within a limit of 12 a minute. */
+const spacingMs = 5500
+/** A burst, such as reconnecting every watch, delays background requests by no more than this. */
+const maxDebtMs = 30_000
+
+interface Task {
+  readonly requests: number
+  readonly run: () => void
+  readonly group: string | undefined
+}
+
+/** Spaces out the periodic requests of one context, so that their total does not depend on the open views. */
+export class RequestBudget {
+  readonly #clock: Clock
+  readonly #queue = new Set<Task>()
+  #timer: Timer | null = null
+  #availableAt = Number.NEGATIVE_INFINITY
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /**
+   * Like `Clock.after`, but then also waits for its turn to send `requests` requests.
+   * @param group tasks of one group share a turn, so that many of them cannot crowd out other tasks
+   */
+  after(delayMs: number, requests: number, run: () => void, group?: string): Timer {
+    const task = { requests, run, group }
+    const delay = this.#clock.after(delayMs, () => {
+      this.#queue.add(task)
+      this.#drain()
+    })
+    return {
+      cancel: () => {
+        delay.cancel()
+        this.#queue.delete(task)
+        if (this.#queue.size === 0) this.#timer?.cancel()
+      },
+    }
+  }
+
+  /** Records requests that could not wait. */
+  spend(requests: number): void {
+    const now = this.#clock.elapsed()
+    this.#availableAt = Math.min(Math.max(this.#availableAt, now) + requests * spacingMs, now + maxDebtMs)
+  }
+
+  #drain(): void {
+    for (const task of this.#queue) {
+      const waitMs = this.#availableAt - this.#clock.elapsed()
+      this.#timer?.cancel()
+      if (waitMs > 0) {
+        this.#timer = this.#clock.after(waitMs, () => this.#drain())
+        return
+      }
+      this.#queue.delete(task)
+      this.spend(task.requests)
+      if (task.group !== undefined) this.#moveToBack(task.group)
+      task.run()
+    }
+  }
+
+  #moveToBack(group: string): void {
+    for (const task of [...this.#queue].filter(one => one.group === group)) {
+      this.#queue.delete(task)
+      this.#queue.add(task)
+    }
+  }
+}
+
+const budgets = new WeakMap<ClusterSession, RequestBudget>()
+
+/** The budget shared by all users of a session. */
+export function budgetOf(session: ClusterSession, clock: Clock): RequestBudget {
+  const budget = budgets.get(session) ?? new RequestBudget(clock)
+  budgets.set(session, budget)
+  return budget
+}

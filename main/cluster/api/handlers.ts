@@ -1,0 +1,18 @@
+import { observeState } from '#shared/async/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
+import type { OpenContexts } from './types.ts'
+
+/** Answers the protocol's `resources.*` for the open contexts. */
+export function resourceHandlers(
+  contexts: OpenContexts,
+): Omit<HandlersOf<'resources'>, 'resources.namespaces'> {
+  return {
+    'resources.discovery': ({ context }, notify) => observeState(contexts.get(context).discovery, notify),
+    'resources.refresh': async ({ context }) => {
+      await contexts.get(context).refreshDiscovery()
+      return null
+    },
+    'resources.schema': ({ context, group, version, kind }) =>
+      contexts.get(context).schema(group, version, kind),
+  }
+}

@@ -1,0 +1,84 @@
+/** Asks the API server who the user is and what a user may do. Each function throws AppError. */
+
+import {
+  type ApiRequest,
+  accessReviewRequest,
+  type ClusterSession,
+  selfAccessReviewRequest,
+  selfReviewRequest,
+  selfRulesReviewRequest,
+} from '#main/cluster/session/index.ts'
+import { reviewSpec } from '#shared/cel/kubernetes/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { at, type Fields, fieldsOf, isMapping, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
+import type { AuthorizationAnswer, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
+
+export interface OwnRules {
+  readonly rules: readonly RoleRule[]
+  /** False if an authorizer could not list its rules. */
+  readonly isComplete: boolean
+}
+
+async function statusOf(session: ClusterSession, request: ApiRequest): Promise<Fields> {
+  const status = at(await (await session.request(request)).json(), 'status')
+  if (isMapping(status)) return status
+  throw new AppError({ kind: 'serverFault', message: 'The API server returned a review without a status.' })
+}
+
+/** @param isOwn true to ask about the current user, which needs no permission */
+export async function reviewAccess(
+  session: ClusterSession,
+  question: AuthorizationQuestion,
+  isOwn: boolean,
+  signal: AbortSignal,
+): Promise<AuthorizationAnswer> {
+  const spec = reviewSpec(question)
+  const { allowed, denied, reason, evaluationError } = await statusOf(session, {
+    // The spec of a self review has no subject fields, so its serializer omits them.
+    ...(await (isOwn ? selfAccessReviewRequest(spec) : accessReviewRequest(spec))),
+    purpose: `check the permissions of ${question.subject.username || 'a group'}`,
+    signal,
+  })
+  const error = stringOf(evaluationError)
+  return {
+    decision: allowed === true ? 'allow' : denied === true ? 'deny' : 'noOpinion',
+    reason: stringOf(reason),
+    ...(error === '' ? {} : { error }),
+  }
+}
+
+/** The current user with groups and extra fields. */
+export async function readSelf(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
+  const { userInfo } = await statusOf(session, {
+    ...(await selfReviewRequest()),
+    purpose: 'identify the current user',
+    signal,
+  })
+  const { username, groups, uid, extra } = fieldsOf(userInfo)
+  if (typeof username !== 'string')
+    throw new AppError({ kind: 'serverFault', message: 'The API server did not identify the current user.' })
+  const extras = Object.entries(fieldsOf(extra)).map(([key, values]) => [key, stringsOf(values)] as const)
+  return {
+    username,
+    groups: stringsOf(groups),
+    ...(stringOf(uid) === '' ? {} : { uid: stringOf(uid) }),
+    ...(extras.length === 0 ? {} : { extra: new Map(extras) }),
+  }
+}
+
+export async function readOwnRules(
+  session: ClusterSession,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<OwnRules> {
+  const { resourceRules, nonResourceRules, incomplete } = await statusOf(session, {
+    ...(await selfRulesReviewRequest(namespace)),
+    purpose: 'list the permissions of the current user',
+    signal,
+  })
+  return {
+    rules: readRoleRules([...listOf(resourceRules), ...listOf(nonResourceRules)]),
+    isComplete: incomplete !== true,
+  }
+}

@@ -1,0 +1,157 @@
+import { expect, it, vi } from 'vitest'
+import type { ApiRequest, ClusterSession } from '#main/cluster/session/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
+import type { AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
+import { Reviews, renewedAfter } from './reviews.ts'
+
+const self: Subject = { username: 'me', groups: ['g'] }
+const other: Subject = { username: 'you', groups: [] }
+const about = { group: '', subresource: '', namespace: 'a', name: '', fieldSelector: '', labelSelector: '' }
+const ask = (subject: Subject, resource = 'pods'): AuthorizationQuestion => ({
+  kind: 'resource',
+  subject,
+  verb: 'create',
+  resource: { ...about, resource },
+})
+
+function harness() {
+  const sent: ApiRequest[] = []
+  const timers: (() => void)[] = []
+  let elapsed = 1000
+  const clock: Clock = {
+    now: () => 0,
+    elapsed: () => elapsed,
+    after: (_milliseconds, run) => {
+      timers.push(run)
+      return { cancel: () => void timers.splice(timers.indexOf(run), 1) }
+    },
+  }
+  const state: { allowed: boolean; failure: AppErrorKind | null } = { allowed: true, failure: null }
+  const request = async (review: ApiRequest) => {
+    sent.push(review)
+    if (state.failure !== null) throw new AppError({ kind: state.failure, message: 'no' })
+    return { json: async () => ({ status: { allowed: state.allowed } }) }
+  }
+  const onChange = vi.fn()
+  const session = { request } as unknown as ClusterSession
+  const reviews = new Reviews(session, { mayAsk: true, onChange, clock })
+  return {
+    ...{ reviews, sent, state, onChange, timers },
+    answer: () => reviews.answers()[0]?.answer?.decision ?? null,
+    settle: async () => {
+      await vi.dynamicImportSettled()
+      await new Promise(resolve => setImmediate(resolve))
+    },
+    passMinute: () => {
+      elapsed += renewedAfter
+      for (const run of timers.splice(0)) run()
+    },
+  }
+}
+
+it('notices a revoked permission within a minute', async () => {
+  const { reviews, state, settle, passMinute, answer, sent, onChange } = harness()
+  reviews.want([ask(self)], self)
+  await settle()
+  expect(answer()).toBe('allow')
+  state.allowed = false
+  onChange.mockClear()
+  passMinute()
+  expect(reviews.isPending(ask(self))).toBe(false)
+  await settle()
+  expect(answer()).toBe('noOpinion')
+  expect(onChange).toHaveBeenCalledTimes(1)
+  expect(sent).toHaveLength(2)
+})
+
+it('reports no change for the same answer, and stops repeating unwanted reviews', async () => {
+  const { reviews, settle, passMinute, sent, onChange, timers } = harness()
+  reviews.want([ask(self)], self)
+  await settle()
+  onChange.mockClear()
+  passMinute()
+  await settle()
+  expect(onChange).not.toHaveBeenCalled()
+  reviews.want([], self)
+  passMinute()
+  await settle()
+  expect(sent).toHaveLength(2)
+  expect(timers).toEqual([])
+})
+
+it.each(['unreachable', 'serverFault', 'throttled'] as const)(
+  'retries a failed review (%s) without delaying the others',
+  async kind => {
+    const { reviews, state, settle, passMinute, answer } = harness()
+    state.failure = kind
+    reviews.want([ask(other)], self)
+    await settle()
+    expect(answer()).toBeNull()
+    state.failure = null
+    reviews.want([ask(other), ask(other, 'secrets')], self)
+    await settle()
+    expect(reviews.isAnswered(ask(other, 'secrets'))).toBe(true)
+    passMinute()
+    await settle()
+    expect(answer()).toBe('allow')
+  },
+)
+
+it.each(['denied', 'gone'] as const)(
+  'pauses reviews of other users for a minute after a refusal (%s)',
+  async kind => {
+    const { reviews, state, settle, passMinute, sent } = harness()
+    state.failure = kind
+    reviews.want([ask(other)], self)
+    await settle()
+    reviews.want([ask(other), ask(other, 'secrets'), ask(self)], self)
+    await settle()
+    expect(sent.map(({ path }) => path.split('/').at(-1))).toEqual([
+      'subjectaccessreviews',
+      'selfsubjectaccessreviews',
+    ])
+    state.failure = null
+    passMinute()
+    reviews.want([ask(other), ask(other, 'secrets')], self)
+    await settle()
+    expect(reviews.isAnswered(ask(other, 'secrets'))).toBe(true)
+  },
+)
+
+it('uses a self review for a current user without a name', async () => {
+  const { reviews, settle, sent } = harness()
+  const unnamed = { username: '', groups: ['system:authenticated'] }
+  reviews.want([ask(unnamed)], unnamed)
+  await settle()
+  expect(sent[0]?.path).toMatch(/\/selfsubjectaccessreviews$/)
+  expect(JSON.parse(String(sent[0]?.body)).spec).not.toHaveProperty('user')
+})
+
+it('leaves no timer when closed', async () => {
+  const { reviews, settle, timers } = harness()
+  reviews.want([ask(self)], self)
+  await settle()
+  reviews.close()
+  expect(timers).toEqual([])
+})
+
+it('repeats a review for a new version, and forgets the reviews that a view no longer reads', async () => {
+  const { reviews, state, settle, sent } = harness()
+  const read = async (version: string) => {
+    reviews.access(ask(other), false, version)
+    reviews.settle()
+    await settle()
+    const outcome = reviews.access(ask(other), false, version)
+    reviews.settle()
+    return outcome
+  }
+  expect(await read('1')).toMatchObject({ value: { decision: 'allow' } })
+  state.allowed = false
+  expect(await read('2')).toMatchObject({ value: { decision: 'noOpinion' } })
+  expect([sent.length, reviews.answers().length]).toEqual([2, 1])
+  state.failure = 'denied'
+  await read('3')
+  expect(await read('4')).toEqual({ state: 'failed', reason: 'no' })
+  expect(sent).toHaveLength(3)
+})

@@ -1,0 +1,95 @@
+import { randomUUID } from 'node:crypto'
+import { constants, rmSync } from 'node:fs'
+import { access, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import type { Clock } from '#shared/async/index.ts'
+
+export interface LockOptions {
+  readonly clock: Clock
+  /** Stops waiting for the lock. Work that has started is never interrupted. */
+  readonly signal: AbortSignal
+}
+
+const lockRetryMs = 100
+const maxLockRetries = 100
+const renameRetryMs = 50
+const maxRenameRetries = 40
+
+/** Runs `work` while holding kubectl's `<file>.lock`, both for a symlink and for its target. */
+export async function withFileLock<T>(
+  file: string,
+  options: LockOptions,
+  work: () => Promise<T>,
+): Promise<T> {
+  const link = path.join(await realpath(path.dirname(file)), path.basename(file))
+  const held: string[] = []
+  const release = (): void => {
+    for (const lock of held) rmSync(lock, { force: true })
+  }
+  // A leftover lock would make every kubectl write fail.
+  process.once('exit', release)
+  try {
+    for (const name of new Set([link, await realpath(file)].sort())) {
+      await acquire(`${name}.lock`, options)
+      held.push(`${name}.lock`)
+    }
+    return await work()
+  } finally {
+    process.off('exit', release)
+    release()
+  }
+}
+
+async function acquire(lock: string, { clock, signal }: LockOptions): Promise<void> {
+  for (let retries = 0; retries < maxLockRetries; retries++) {
+    signal.throwIfAborted()
+    try {
+      return await writeFile(lock, '', { flag: 'wx', mode: 0o600 })
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    }
+    await new Promise<void>(resolve => clock.after(lockRetryMs, resolve))
+  }
+  throw new Error(`${lock} exists (delete it if no other program is writing the kubeconfig)`)
+}
+
+/**
+ * Replaces a file's content atomically, keeping symlinks, owner and mode.
+ * @param spareBytes also fail unless the disk has room for this much more
+ */
+export async function replaceFile(file: string, content: Uint8Array, spareBytes = 0): Promise<void> {
+  const target = await realpath(file)
+  const { mode, uid, gid, nlink } = await stat(target)
+  if ((mode & 0o222) === 0) throw new Error('the file is read-only')
+  if (nlink > 1) throw new Error('the file has other hard links, which would not be updated')
+  await access(target, constants.W_OK)
+  const temporary = path.join(path.dirname(target), `.${randomUUID()}.tmp`)
+  const handle = await open(temporary, 'wx', 0o600)
+  try {
+    await handle.writeFile(Buffer.concat([content, Buffer.alloc(spareBytes)]))
+    await handle.truncate(content.length)
+    const created = await handle.stat()
+    if (created.uid !== uid || created.gid !== gid) await handle.chown(uid, gid)
+    if (created.mode !== mode) await handle.chmod(mode)
+    await handle.sync()
+    await handle.close()
+    await renameOver(temporary, target)
+  } finally {
+    await handle.close()
+    await rm(temporary, { force: true })
+  }
+}
+
+/** Windows cannot replace a file while any program has it open, even briefly for reading. */
+async function renameOver(source: string, target: string): Promise<void> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await rename(source, target)
+    } catch (error) {
+      const isInUse = ['EPERM', 'EACCES', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '')
+      if (process.platform !== 'win32' || !isInUse || retries === maxRenameRetries) throw error
+    }
+    await setTimeout(renameRetryMs)
+  }
+}

@@ -1,0 +1,98 @@
+import { readFile } from 'node:fs/promises'
+import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { decodeText, encodeLike } from './decode.ts'
+import { setProviderField } from './editProvider.ts'
+import { type LockOptions, replaceFile, withFileLock } from './lockedFile.ts'
+import { parseKubeconfig } from './parse.ts'
+import type { OidcProvider, OidcTokens } from './types.ts'
+import { readUser } from './user.ts'
+
+/** Disk space required for tokens that are longer than the current ones. */
+const spareBytes = 65_536
+
+const pendingUpdates = new Set<Promise<unknown>>()
+
+/** Await this before exiting: an interrupted update loses the user's refresh token. */
+export async function tokenUpdatesSettled(): Promise<void> {
+  await Promise.allSettled(pendingUpdates)
+}
+
+/** The tokens that are in the kubeconfig now. @throws AppError `loginNeeded` */
+export async function readOidcTokens(provider: OidcProvider): Promise<OidcTokens> {
+  try {
+    return tokensIn(await readFile(provider.file), provider)
+  } catch (error) {
+    throw failure(error, reason => `Cannot read the OIDC tokens in ${provider.file}: ${reason}.`)
+  }
+}
+
+/**
+ * Saves the result of `refresh` to the kubeconfig under kubectl's lock. `refresh` is called only
+ * after a trial save has succeeded.
+ * @throws AppError
+ */
+export async function updateOidcTokens(
+  provider: OidcProvider,
+  options: LockOptions,
+  refresh: (stored: OidcTokens) => Promise<OidcTokens>,
+): Promise<OidcTokens> {
+  const { file } = provider
+  let isSpent = false
+  const update = withFileLock(file, options, async () => {
+    const original = await readFile(file)
+    withTokens(original, provider, { idToken: 'trial-id', refreshToken: 'trial-refresh' })
+    // Only a real replacement reveals a full disk, a bind mount or an owner that cannot be kept.
+    await replaceFile(file, original, spareBytes)
+    options.signal.throwIfAborted()
+    const stored = tokensIn(original, provider)
+    const tokens = await refresh(stored)
+    isSpent = true
+    // Editors ignore the lock. Keep their changes, including a new sign-in.
+    const latest = await readFile(file)
+    const current = tokensIn(latest, provider)
+    if (current.refreshToken !== stored.refreshToken) return current
+    await replaceFile(file, withTokens(latest, provider, tokens))
+    return tokens
+  })
+  pendingUpdates.add(update)
+  try {
+    return await update
+  } catch (error) {
+    throw failure(error, reason =>
+      isSpent
+        ? `Cannot save the refreshed OIDC tokens to ${file}: ${reason}. Fix the file and retry before you quit Gatehouse. Otherwise, you must sign in again.`
+        : `Cannot save OIDC tokens to ${file}: ${reason}. The refresh token was not used. Fix the file and try again.`,
+    )
+  } finally {
+    pendingUpdates.delete(update)
+  }
+}
+
+function tokensIn(content: Uint8Array, { file, user, issuer, clientId }: OidcProvider): OidcTokens {
+  const entry = parseKubeconfig(decodeText(content)).users.find(({ name }) => name === user)
+  const authentication = entry && readUser(entry, file).authentication
+  const stored = authentication?.type === 'oidc' ? authentication.provider : undefined
+  if (stored?.issuer !== issuer || stored.clientId !== clientId) {
+    throw new Error(`user "${user}" is missing or now has a different issuer or client ID`)
+  }
+  return { idToken: stored.idToken, refreshToken: stored.refreshToken }
+}
+
+function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens): Buffer {
+  let text = decodeText(content)
+  if (!encodeLike(content, text).equals(content)) throw new Error('the file is not valid UTF-8 or UTF-16')
+  text = setProviderField(text, provider.user, 'id-token', tokens.idToken)
+  text = setProviderField(text, provider.user, 'refresh-token', tokens.refreshToken)
+  const edited = encodeLike(content, text)
+  const { idToken, refreshToken } = tokensIn(edited, provider)
+  if (idToken !== tokens.idToken || refreshToken !== tokens.refreshToken) {
+    throw new Error('id-token and refresh-token cannot be edited in place')
+  }
+  return edited
+}
+
+function failure(error: unknown, message: (reason: string) => string): AppError {
+  if (error instanceof AppError) return error
+  const reason = errorMessage(error)
+  return new AppError({ kind: 'loginNeeded', reason: 'Oidc', message: message(reason) }, { cause: error })
+}

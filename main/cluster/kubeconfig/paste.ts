@@ -1,0 +1,27 @@
+import { createHash } from 'node:crypto'
+import { mkdirSync } from 'node:fs'
+import path from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
+import { AppError, errorMessage } from '#shared/errors/index.ts'
+import { parseKubeconfig } from './parse.ts'
+
+/**
+ * Keeps pasted text as a file that only its owner may read, named after its content: pasting the
+ * same text again changes nothing.
+ * @throws AppError `invalid` when the text is no kubeconfig
+ */
+export function keepPasted(text: string, folder: string): void {
+  const parsed = parseKubeconfig(text)
+  if (parsed.problem !== undefined || parsed.contexts.length === 0) {
+    const reason = parsed.problem?.message ?? 'The kubeconfig has no contexts.'
+    throw new AppError({ kind: 'invalid', message: `Cannot add the pasted kubeconfig. ${reason}` })
+  }
+  const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    writeFileAtomic.sync(file, text, { mode: 0o600 })
+  } catch (error) {
+    const reason = errorMessage(error)
+    throw new AppError({ kind: 'badConfig', message: `Cannot save the pasted kubeconfig: ${reason}.` })
+  }
+}

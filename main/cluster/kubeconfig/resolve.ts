@@ -1,0 +1,62 @@
+import { AppError } from '#shared/errors/index.ts'
+import type { Cluster } from './cluster.ts'
+import type { JoinedContext } from './islands.ts'
+import type { Authentication, Impersonation, ImpersonationOverride, ResolvedContext } from './types.ts'
+
+/** @param cluster that of the context, which has no problem */
+export function resolveContext(
+  context: JoinedContext,
+  cluster: Cluster,
+  override: ImpersonationOverride = {},
+): ResolvedContext {
+  const { user } = context
+  const impersonation = mergeImpersonation(user.impersonation, override)
+  return {
+    id: context.id,
+    name: context.name,
+    source: context.island.path,
+    clusterLabel: context.clusterLabel,
+    userLabel: context.userLabel,
+    server: cluster.server,
+    tls: cluster.tls,
+    proxyUrl: cluster.proxyUrl,
+    disableCompression: cluster.disableCompression,
+    namespace: context.namespace,
+    authentication: withClusterInfo(user.authentication, cluster),
+    ...(user.clientCertificate && { clientCertificate: user.clientCertificate }),
+    ...(impersonation && { impersonation }),
+  }
+}
+
+function mergeImpersonation(
+  base: Impersonation | undefined,
+  override: ImpersonationOverride,
+): Impersonation | undefined {
+  const user = override.user || base?.user || ''
+  const uid = override.uid || base?.uid || ''
+  const groups = override.groups?.length ? override.groups : (base?.groups ?? [])
+  if (user !== '') return { user, uid, groups, extra: base?.extra ?? {} }
+  if (uid === '' && groups.length === 0) return undefined
+  throw new AppError({
+    kind: 'badConfig',
+    message: 'Cannot impersonate a group or UID without a user. Add --as.',
+  })
+}
+
+/** The `cluster` of KUBERNETES_EXEC_INFO, as client.authentication.k8s.io/v1 defines it. */
+function withClusterInfo(authentication: Authentication, cluster: Cluster): Authentication {
+  if (authentication.type !== 'exec' || !authentication.plugin.provideClusterInfo) return authentication
+  const { authority, insecure, serverName } = cluster.tls
+  const clusterInfo = {
+    server: cluster.server,
+    ...(serverName && { 'tls-server-name': serverName }),
+    ...(insecure && { 'insecure-skip-tls-verify': true }),
+    ...(authority?.type === 'data' && { 'certificate-authority-data': authority.base64 }),
+    // A file is named here and read by the session, just before the plugin runs.
+    ...(authority?.type === 'file' && { 'certificate-authority': authority.path }),
+    ...(cluster.proxyUrl && { 'proxy-url': cluster.proxyUrl }),
+    ...(cluster.disableCompression && { 'disable-compression': true }),
+    ...(cluster.execConfig === undefined ? {} : { config: cluster.execConfig }),
+  }
+  return { type: 'exec', plugin: { ...authentication.plugin, clusterInfo } }
+}

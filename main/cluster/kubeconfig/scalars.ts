@@ -1,0 +1,18 @@
+// Kubeconfig scalars keep their source text, because `no` and `0123` are valid names.
+import { listOf } from '#shared/kube/index.ts'
+
+/** Text of a scalar; empty for null, for what is absent and for anything else. */
+export function scalarText(value: unknown): string {
+  if (typeof value === 'string') return /^(~|null|Null|NULL)$/.test(value) ? '' : value
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value)
+  return ''
+}
+
+/** A boolean in any spelling of YAML 1.1, which is what kubectl reads. */
+export function flagOf(value: unknown): boolean {
+  return /^(true|yes|on|y)$/i.test(scalarText(value))
+}
+
+export function scalarTexts(value: unknown): readonly string[] {
+  return listOf(value).map(item => (typeof item === 'string' ? item : scalarText(item)))
+}

@@ -1,0 +1,69 @@
+import { hash } from 'node:crypto'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
+
+/** The hue of each `--context-N` token. Two colors of one hue are easy to confuse. */
+const hues = 'blue orange purple green red orange blue purple green red green gray'.split(' ')
+
+/** Sets `initials` and `colour` from all listed contexts, so that opening or closing one changes no other. */
+export function withTiles(
+  entries: readonly ContextEntry[],
+  chosenColors: Readonly<Record<string, number>>,
+): readonly ContextEntry[] {
+  // Sorted by ID, so that the order of KUBECONFIG does not matter. Snapshots come and go, so they pick last.
+  const own = entries.filter(({ origin }) => origin === 'kubeconfig').sort((a, b) => (a.id < b.id ? -1 : 1))
+  const ordered = [...own, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
+  const optionsOf = new Map(entries.map(entry => [entry, initialsOf(entry)]))
+  const similar = Map.groupBy(own, entry => optionsOf.get(entry)?.[0])
+  const lastNumbers = new Map<string, number>()
+  const taken = new Set<string>()
+  const uses = hues.map(() => 0)
+  const tiles = new Map(
+    ordered.map(entry => {
+      const options = optionsOf.get(entry) ?? []
+      const isAmbiguous = (similar.get(options[0])?.length ?? 0) > 1
+      let initials = options.slice(isAmbiguous ? 1 : 0).find(each => !taken.has(each))
+      const [letter = ''] = options[0] ?? ''
+      while (initials === undefined || taken.has(initials)) {
+        lastNumbers.set(letter, (lastNumbers.get(letter) ?? 0) + 1)
+        initials = `${letter}${lastNumbers.get(letter)}`
+      }
+      taken.add(initials)
+      return [entry.id, { initials, colour: pickColor(entry.name, uses) }]
+    }),
+  )
+  // Choosing a color changes only the contexts that had that color.
+  const reserved = new Set(entries.flatMap(({ id }) => ownValue(chosenColors, id) ?? []))
+  for (const color of reserved) uses[color] = entries.length
+  for (const [id, tile] of tiles)
+    tile.colour =
+      ownValue(chosenColors, id) ?? (reserved.has(tile.colour) ? pickColor(id, uses) : tile.colour)
+  return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
+}
+
+/** Picks the least used color, in an unused hue if possible, and counts it in `uses`. The name breaks ties. */
+function pickColor(name: string, uses: number[]): number {
+  const min = Math.min(...uses)
+  // Once colors repeat, they are assigned in order.
+  const color = min === 0 ? unusedColor(name, uses) : uses.indexOf(min)
+  uses[color] = min + 1
+  return color
+}
+
+function unusedColor(name: string, uses: readonly number[]): number {
+  const start = hash('sha256', name, 'buffer').readUInt32BE(0)
+  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => uses[color] === 0)
+  const usedHues = hues.filter((_, color) => uses[color] !== 0)
+  return free.find(each => !usedHues.includes(hues[each] ?? '')) ?? free[0] ?? 0
+}
+
+/** The possible letters, best first: PR, P12 and PE for `prod-eu-12`. */
+function initialsOf({ label, shortName = label }: ContextEntry): readonly string[] {
+  // A region or project after the name makes useful letters, but a server or path does not.
+  const name = /[/:@.#]/.test(label) ? shortName : label
+  const text = name.toUpperCase().split(/[/:@]/).findLast(Boolean) ?? ''
+  const [first = '?', second = ''] = text.match(/[\p{L}\p{N}]+/u)?.[0] ?? ''
+  const words = text.match(/\d+|\p{L}+/gu)?.slice(1) ?? []
+  const ends = words.map(word => (/\d/.test(word) ? word.slice(-2) : [...word][0]))
+  return [second, ...ends.slice(-1), ...ends].map(end => `${first}${end}`)
+}

@@ -1,0 +1,159 @@
+import path from 'node:path'
+import type { SignIn } from '#shared/ipc/index.ts'
+import { at, isMapping, listOf } from '#shared/kube/index.ts'
+import { materialOf } from './cluster.ts'
+import { flagOf, scalarText, scalarTexts } from './scalars.ts'
+import type {
+  Authentication,
+  ClientCertificate,
+  ExecPlugin,
+  Impersonation,
+  NamedEntry,
+  OidcProvider,
+} from './types.ts'
+
+/** One entry of `users`, read against the folder of the file that holds it. */
+export interface User {
+  readonly authentication: Authentication
+  readonly clientCertificate?: ClientCertificate
+  readonly impersonation?: Impersonation
+  /** Why it cannot be used, as the end of a sentence about it; empty when it can. */
+  readonly fault: string
+}
+
+export const anonymousUser: User = { authentication: { type: 'none' }, fault: '' }
+
+export function readUser(entry: NamedEntry, file: string): User {
+  const { fields } = entry
+  const folder = path.dirname(file)
+  const certificate = materialOf(fields, 'client-certificate', folder)
+  const key = materialOf(fields, 'client-key', folder)
+  const impersonation = readImpersonation(fields)
+  const authentication = readAuthentication(entry, file)
+  const pairFault = certificate !== null && key === null ? 'has a client certificate but no client key' : ''
+  return {
+    // client-go does not run the plugin of a user who has a client certificate.
+    authentication:
+      authentication.type === 'exec' && certificate !== null ? { type: 'none' } : authentication,
+    ...(certificate && key && { clientCertificate: { certificate, key } }),
+    ...(impersonation && { impersonation }),
+    fault: pairFault || authenticationFault(fields, authentication) || impersonationFault(impersonation),
+  }
+}
+
+/** How the user signs in, for the list of contexts. */
+export function signInOf(user: User): SignIn {
+  const { authentication } = user
+  if (authentication.type === 'exec') return { type: 'exec', command: authentication.plugin.command }
+  if (authentication.type !== 'none') return { type: authentication.type }
+  return { type: user.clientCertificate ? 'clientCertificate' : 'none' }
+}
+
+/** In client-go's order: a token or password stands before a plugin, the file of a token before its text. */
+function readAuthentication({ name: user, fields }: NamedEntry, file: string): Authentication {
+  const folder = path.dirname(file)
+  const text = (name: string) => scalarText(at(fields, name))
+  const token = text('token')
+  const tokenFile = text('tokenFile')
+  if (tokenFile !== '') return { type: 'tokenFile', file: path.resolve(folder, tokenFile), fallback: token }
+  if (token !== '') return { type: 'token', token }
+  if (text('username') !== '' || text('password') !== '') {
+    return { type: 'basic', username: text('username'), password: text('password') }
+  }
+  const exec = at(fields, 'exec')
+  if (isMapping(exec)) return { type: 'exec', plugin: readExec(exec, folder) }
+  const provider = at(fields, 'auth-provider')
+  if (scalarText(at(provider, 'name')) === 'oidc') {
+    return { type: 'oidc', provider: readOidc(at(provider, 'config'), file, user) }
+  }
+  return { type: 'none' }
+}
+
+function readExec(exec: unknown, folder: string): ExecPlugin {
+  const command = scalarText(at(exec, 'command'))
+  const isRelative = /[/\\]/.test(command) && !path.isAbsolute(command)
+  return {
+    apiVersion: scalarText(at(exec, 'apiVersion')),
+    command: isRelative ? path.join(folder, command) : command,
+    args: scalarTexts(at(exec, 'args')),
+    env: listOf(at(exec, 'env'))
+      .map(item => ({ name: scalarText(at(item, 'name')), value: rawText(at(item, 'value')) }))
+      .filter(item => item.name !== ''),
+    installHint: scalarText(at(exec, 'installHint')).trim(),
+    provideClusterInfo: flagOf(at(exec, 'provideClusterInfo')),
+    interactiveMode: scalarText(at(exec, 'interactiveMode')) || 'IfAvailable',
+    clusterInfo: {},
+  }
+}
+
+function rawText(value: unknown): string {
+  return typeof value === 'string' ? value : scalarText(value)
+}
+
+function readOidc(config: unknown, file: string, user: string): OidcProvider {
+  const text = (name: string) => scalarText(at(config, name))
+  const authority = materialOf(config, 'idp-certificate-authority', path.dirname(file))
+  return {
+    file,
+    user,
+    issuer: text('idp-issuer-url'),
+    clientId: text('client-id'),
+    clientSecret: text('client-secret'),
+    idToken: text('id-token'),
+    refreshToken: text('refresh-token'),
+    ...(authority && { authority }),
+  }
+}
+
+function readImpersonation(fields: unknown): Impersonation | null {
+  const user = scalarText(at(fields, 'as'))
+  const uid = scalarText(at(fields, 'as-uid'))
+  const groups = scalarTexts(at(fields, 'as-groups'))
+  const extra = at(fields, 'as-user-extra')
+  const extras = Object.entries(isMapping(extra) ? extra : {}).map(([key, values]) => [
+    key,
+    scalarTexts(values),
+  ])
+  if (user === '' && uid === '' && groups.length === 0 && extras.length === 0) return null
+  return { user, uid, groups, extra: Object.fromEntries(extras) as Impersonation['extra'] }
+}
+
+function impersonationFault(impersonation: Impersonation | null): string {
+  if (impersonation === null || impersonation.user !== '') return ''
+  return 'sets as-uid, as-groups or as-user-extra, but no user to impersonate (the "as" field)'
+}
+
+function authenticationFault(fields: unknown, authentication: Authentication): string {
+  const provider = at(fields, 'auth-provider')
+  const hasExec = isMapping(at(fields, 'exec'))
+  if (isMapping(provider) && hasExec) {
+    return 'has both exec and auth-provider. Remove one of them'
+  }
+  if (authentication.type === 'exec') return execFault(authentication.plugin)
+  const name = scalarText(at(provider, 'name'))
+  if (isMapping(provider) && authentication.type === 'none') {
+    return `uses the auth-provider "${name}", which was removed in Kubernetes 1.26. Use an exec plugin instead`
+  }
+  return ''
+}
+
+function execFault(plugin: ExecPlugin): string {
+  if (plugin.command === '') return 'has an exec plugin without a command'
+  if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(plugin.apiVersion)) {
+    const version = plugin.apiVersion || 'none'
+    return `has an exec plugin with apiVersion ${version}. Use client.authentication.k8s.io/v1 or v1beta1`
+  }
+  if (!['Never', 'IfAvailable', 'Always'].includes(plugin.interactiveMode)) {
+    return `has an exec plugin with interactiveMode ${plugin.interactiveMode}. Use Never, IfAvailable or Always`
+  }
+  return ''
+}
+
+/** client-go uses credentials only over TLS. Impersonation still applies, for example through `kubectl proxy`. */
+export function withoutCredentials({ impersonation }: User): User {
+  return {
+    ...anonymousUser,
+    ...(impersonation && { impersonation }),
+    fault: impersonationFault(impersonation ?? null),
+  }
+}

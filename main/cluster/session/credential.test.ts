@@ -1,0 +1,373 @@
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { ExecPlugin, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
+import { systemClock } from '#shared/async/index.ts'
+import {
+  Authority,
+  contextTo,
+  json,
+  openTo,
+  reading,
+  stateWhen,
+  TestClock,
+  TestServer,
+} from '#test/support/session/index.ts'
+import { createPluginPath, launcherEnvironment } from './loginShell.ts'
+import { SignIns } from './signIns.ts'
+import type { OpenedSession } from './types.ts'
+
+let folder: string
+let settings: SettingsStore
+let server: TestServer
+const servers: TestServer[] = []
+const sessions: OpenedSession[] = []
+
+beforeEach(async () => {
+  folder = mkdtempSync(path.join(tmpdir(), 'credential-'))
+  settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
+  server = await new TestServer().listen()
+  servers.push(server)
+})
+afterEach(async () => {
+  for (const session of sessions.splice(0)) session.close()
+  for (const one of servers.splice(0)) await one.close()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+const at = (name: string) => path.join(folder, name)
+type Options = Partial<Parameters<typeof openTo>[1]>
+function open(more: Partial<ResolvedContext>, options: Options = {}): OpenedSession {
+  const session = openTo(contextTo(`http://127.0.0.1:${server.port}`, more), { settings, ...options })
+  sessions.push(session)
+  return session
+}
+const sent = () => server.seen.map(({ headers }) => headers.authorization)
+const get = async (session: OpenedSession) => (await session.request(reading('/version'))).text()
+
+/** Only these tokens are let in. */
+function acceptOnly(...tokens: readonly string[]): void {
+  server.answer = ({ headers }, response) =>
+    !tokens.some(accepted => headers.authorization === `Bearer ${accepted}`) &&
+    json(response, 401, { kind: 'Status' })
+}
+
+/** A plugin that records each run in the file `runs`, then runs a Node script. */
+function plugin(script: string, more: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
+  const prelude =
+    "const fs = require('fs'), at = name => __dirname + '/' + name; fs.appendFileSync(at('runs'), 'run\\n')"
+  writeFileSync(at('plugin.cjs'), `${prelude};\n${script}`)
+  const exec: ExecPlugin = {
+    apiVersion: 'client.authentication.k8s.io/v1',
+    command: process.execPath,
+    env: [],
+    installHint: '',
+    provideClusterInfo: false,
+    interactiveMode: 'IfAvailable',
+    clusterInfo: {},
+    ...more,
+    args: [at('plugin.cjs'), ...(more.args ?? [])],
+  }
+  return { authentication: { type: 'exec', plugin: exec } }
+}
+const runs = () => {
+  try {
+    return readFileSync(at('runs'), 'utf8').trim().split('\n').length
+  } catch {
+    return 0
+  }
+}
+/** @param status a JavaScript expression */
+const credential = (status: string) =>
+  `console.log(JSON.stringify({ apiVersion: 'client.authentication.k8s.io/v1', kind: 'ExecCredential', status: ${status} }))`
+/** Runs the script with the first line of input in `line`. Exits with 7 if there is no input. */
+const onInput = (script: string) =>
+  `process.exitCode = 7; process.stdin.once('data', data => { const line = String(data).trim(); ${script}; process.exitCode = 0; process.stdin.destroy() })`
+const keepRunning = 'setInterval(() => {}, 1000)'
+
+test('basic credentials are sent as UTF-8', async () => {
+  await stateWhen(open({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
+  expect(sent()[0]).toBe(`Basic ${Buffer.from('jürgen:a:b').toString('base64')}`)
+})
+
+test('a token file is read again within the minute', async () => {
+  writeFileSync(at('token'), 'one\n')
+  const clock = new TestClock()
+  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } }, { clock })
+  await stateWhen(session)
+  writeFileSync(at('token'), 'two\n')
+  await get(session)
+  clock.pass(60_000)
+  await get(session)
+  expect(sent()[0]).toBe('Bearer one')
+  expect(sent().at(-1)).toBe('Bearer two')
+})
+
+test('a refused token is read again at once, and the request repeated', async () => {
+  writeFileSync(at('token'), 'one')
+  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } })
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  acceptOnly('two')
+  writeFileSync(at('token'), 'two')
+  await get(session)
+  expect(sent().slice(-2)).toEqual(['Bearer one', 'Bearer two'])
+  expect(session.state.get().phase).toBe('ready')
+})
+
+test('a session that was refused comes back by itself when the token file changes', async () => {
+  writeFileSync(at('token'), 'one')
+  acceptOnly('two')
+  const clock = new TestClock(50)
+  const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } }, { clock })
+  expect((await stateWhen(session)).phase).toBe('loginNeeded')
+  writeFileSync(at('token'), 'two')
+  await stateWhen(session, ({ phase }) => phase === 'ready')
+})
+
+test('a token file that is missing is told with its path, unless a token stands beside it', async () => {
+  const file = at('missing')
+  const state = await stateWhen(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
+  expect(state.reason).toMatchObject({ kind: 'badConfig', message: expect.stringContaining(file) })
+  await stateWhen(open({ authentication: { type: 'tokenFile', file, fallback: 'given' } }))
+  expect(sent()[0]).toBe('Bearer given')
+})
+
+test('a plugin runs once for many requests', async () => {
+  const session = open(plugin(credential('{"token":"t"}')))
+  await Promise.all([stateWhen(session), ...Array.from({ length: 20 }, () => get(session))])
+  expect(runs()).toBe(1)
+  expect(new Set(sent())).toEqual(new Set(['Bearer t']))
+})
+
+test('a plugin runs again when its credential is about to expire', async () => {
+  const clock = new TestClock()
+  const soon = new Date(Date.now() + 60_000).toISOString()
+  const session = open(plugin(credential(`{"token":"t","expirationTimestamp":"${soon}"}`)), { clock })
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  expect(runs()).toBe(1)
+  clock.pass(51_000)
+  await get(session)
+  await get(session)
+  expect(runs()).toBe(2)
+})
+
+test('a plugin runs again once when its token is refused, for all who were refused', async () => {
+  const script = credential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
+  const session = open(plugin(script))
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  acceptOnly('t2')
+  await Promise.all(Array.from({ length: 10 }, () => get(session)))
+  expect(runs()).toBe(2)
+  acceptOnly('none')
+  await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
+  expect(session.state.get().phase).toBe('loginNeeded')
+  const after = runs()
+  session.wake()
+  await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
+  expect(runs()).toBe(after)
+})
+
+test('a plugin is told of the cluster when it wants to be, and of its own environment', async () => {
+  writeFileSync(at('ca'), 'PEM')
+  const more = plugin(
+    `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
+    fs.writeFileSync(at('env'), process.env.A + '-' + process.argv[2])
+    ${credential('{"token":"t"}')}`,
+    {
+      args: ['x y'],
+      env: [{ name: 'A', value: 'b c' }],
+      provideClusterInfo: true,
+      clusterInfo: { server: 'https://c', 'certificate-authority': at('ca'), config: { audience: 'z' } },
+    },
+  )
+  await stateWhen(open({ ...more, tls: { serverName: '', insecure: false } }))
+  expect(readFileSync(at('env'), 'utf8')).toBe('b c-x y')
+  expect(JSON.parse(readFileSync(at('info'), 'utf8'))).toEqual({
+    apiVersion: 'client.authentication.k8s.io/v1',
+    kind: 'ExecCredential',
+    spec: { interactive: true, cluster: { server: 'https://c', config: { audience: 'z' } } },
+  })
+})
+
+test.each([
+  [
+    'fails',
+    'console.error("no access for you"); process.exitCode = 3',
+    {},
+    /plugin\.cjs exited with code 3/,
+    /no access for you/,
+  ],
+  ['prints nothing', '', {}, /output is empty/, null],
+  ['prints no JSON', 'console.log("hello")', {}, /not a JSON/, null],
+  ['prints another kind', `console.log('{"kind":"Pod"}')`, {}, /kind is Pod/, null],
+  [
+    'prints another version',
+    credential('{"token":"t"}').replace('/v1', '/v1beta1'),
+    {},
+    /v1beta1 instead of/,
+    null,
+  ],
+  ['prints an empty status', credential('{}'), {}, /neither a token/, null],
+  ['prints half a pair', credential('{"clientCertificateData":"x"}'), {}, /must both be set/, null],
+  [
+    'is not there',
+    '',
+    { command: 'no-such-plugin', installHint: 'Get it at example.com' },
+    /no-such-plugin.*was not found/,
+    /Get it at example\.com/,
+  ],
+  [
+    'is killed',
+    'process.kill(process.pid, 9)',
+    {},
+    process.platform === 'win32' ? /exited with code 1/ : /terminated by SIGKILL/,
+    null,
+  ],
+] as const)('a plugin that %s is told so', async (_what, script, more, message, cause) => {
+  const { phase, reason } = await stateWhen(open(plugin(script, more)))
+  expect(phase).toBe('loginNeeded')
+  expect(reason?.message).toMatch(message)
+  if (cause) expect(reason?.causes?.join('\n')).toMatch(cause)
+  expect(server.seen).toEqual([])
+})
+
+test('tokens that a failing plugin prints are not passed on', async () => {
+  const jwt = `eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2lnbmF0dXJl`
+  const { reason } = await stateWhen(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
+  expect(JSON.stringify(reason)).not.toContain(jwt)
+})
+
+const { signal } = new AbortController()
+
+function openWithPrompt(context: Partial<ResolvedContext>) {
+  const signIns = new SignIns()
+  const session = open(context, { signIns })
+  const prompt = async (): Promise<number> => {
+    await expect.poll(() => signIns.running.get()[0]?.output.length).toBeGreaterThan(0)
+    return signIns.running.get()[0]!.id
+  }
+  return { signIns, session, prompt }
+}
+
+test.each(['IfAvailable', 'Always'])(
+  'interactiveMode %s gets input from the window',
+  async interactiveMode => {
+    const script = `console.error('https://login.test/a'); ${onInput(credential('{ token: line }'))}`
+    const { signIns, session, prompt } = openWithPrompt(plugin(script, { interactiveMode }))
+    const id = await prompt()
+    expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
+    await signIns.handlers['signIns.input']({ id, line: '123456' }, signal)
+    await stateWhen(session)
+    expect(sent()[0]).toBe('Bearer 123456')
+    expect(signIns.hasLink('https://login.test/a')).toBe(false)
+  },
+)
+
+test('interactiveMode Never gets no input', async () => {
+  const { reason } = await stateWhen(open(plugin(onInput(''), { interactiveMode: 'Never' })))
+  expect(reason?.message).toContain('exited with code 7')
+})
+
+test('a canceled renewal does not restart, even if no request was waiting for it', async () => {
+  const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  plugin(`console.error('Code:'); ${onInput('')}`)
+  acceptOnly('other')
+  const abandoned = new AbortController()
+  const request = session.request(reading('/version', { signal: abandoned.signal }))
+  const id = await prompt()
+  abandoned.abort()
+  await expect(request).rejects.toThrow()
+  await signIns.handlers['signIns.cancel']({ id }, signal)
+  await stateWhen(session, ({ phase }) => phase === 'loginNeeded')
+  await expect(get(session)).rejects.toThrow('canceled')
+  expect(runs()).toBe(2)
+})
+
+test('Cancel stops a plugin and its children', async () => {
+  const script = `const { pid } = require('child_process').spawn(process.execPath, ['-e', '${keepRunning}'])
+    fs.writeFileSync(at('child'), String(pid))
+    console.error('waiting')`
+  const { signIns, session, prompt } = openWithPrompt(plugin(script))
+  await signIns.handlers['signIns.cancel']({ id: await prompt() }, signal)
+  expect((await stateWhen(session)).reason?.message).toBe('Sign-in was canceled.')
+  const child = Number(readFileSync(at('child'), 'utf8'))
+  await expect.poll(() => isRunning(child)).toBe(false)
+})
+
+test('closing a session stops the plugin it waits for', async () => {
+  const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
+  await expect.poll(runs).toBe(1)
+  await expect.poll(() => readFileSync(at('pid'), 'utf8')).not.toBe('')
+  const pid = Number(readFileSync(at('pid'), 'utf8'))
+  session.close()
+  await expect.poll(() => isRunning(pid)).toBe(false)
+})
+
+/** A process that ended but was not waited for yet counts as ended. */
+function isRunning(pid: number): boolean {
+  try {
+    process.kill(pid, 0)
+    return process.platform !== 'linux' || !/^\d+ \(.*\) [ZX]/.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
+  } catch {
+    return false
+  }
+}
+
+test('a client certificate that a plugin gives is used for the connection', async () => {
+  const authority = new Authority()
+  const pair = authority.issue('IP:127.0.0.1')
+  const jane = authority.issue('', { subject: '/CN=jane' })
+  const secure = await new TestServer({ ...pair, ca: authority.pair.cert }).listen()
+  servers.push(secure)
+  writeFileSync(
+    at('out'),
+    JSON.stringify({
+      apiVersion: 'client.authentication.k8s.io/v1',
+      kind: 'ExecCredential',
+      status: { clientCertificateData: jane.cert, clientKeyData: jane.key },
+    }),
+  )
+  const session = open({
+    ...plugin("process.stdout.write(fs.readFileSync(at('out')))"),
+    server: `https://127.0.0.1:${secure.port}`,
+    tls: {
+      authority: { type: 'data', base64: Buffer.from(authority.pair.cert).toString('base64') },
+      serverName: '',
+      insecure: false,
+    },
+  })
+  expect((await stateWhen(session)).phase).toBe('ready')
+  expect(secure.seen[0]).toMatchObject({ client: 'jane' })
+  expect(secure.seen[0]?.headers.authorization).toBeUndefined()
+})
+
+test.skipIf(process.platform === 'win32')(
+  "finds a plugin that is only on the login shell's PATH",
+  async () => {
+    writeFileSync(at('.profile'), `PATH=${folder}:/bin`)
+    const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
+    expect(pluginPath).toBe(`/bin:${folder}`)
+    symlinkSync(process.execPath, at('plugin'))
+    const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
+    expect((await stateWhen(session)).phase).toBe('ready')
+  },
+)
+
+test.skipIf(process.platform === 'win32')(
+  'reads the login environment only when started from a launcher',
+  async () => {
+    const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
+    writeFileSync(at('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
+    expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
+      KUBECONFIG: '/a:/b',
+      NOTE: 'x\nKUBECONFIG=y',
+    })
+    expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
+    expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
+    writeFileSync(at('.profile'), 'sleep 100')
+    expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
+  },
+)

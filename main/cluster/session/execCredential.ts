@@ -1,0 +1,207 @@
+import { stripVTControlCharacters } from 'node:util'
+import { parse } from 'yaml'
+import type { ExecPlugin, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import { redactText } from '#main/platform/diagnostics/redact.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { textAt } from '#shared/kube/index.ts'
+import { commandLine, type Environment, findCommand, normalizeEnvironment } from './command.ts'
+import type { Credential, Grant } from './grant.ts'
+import type { PluginOutcome, SignIns } from './signIns.ts'
+import { readMaterial } from './tls.ts'
+
+export interface ExecOptions {
+  readonly clock: Clock
+  readonly env: Environment
+  /** PATH to search when the plugin is not on that of `env`. */
+  readonly pluginPath: () => Promise<string>
+  readonly signIns: SignIns
+  /** Called when a run fails, even if every request has stopped waiting for it. */
+  readonly onSignInFailure?: (error: AppError) => void
+}
+
+/** Renewed this long before it expires, so that no request leaves with a token about to die. */
+const expiryMarginMillis = 10_000
+
+interface Held extends Grant {
+  /** Epoch milliseconds. Infinite when the credential does not expire. */
+  readonly renewAt: number
+}
+
+/**
+ * Credentials of an exec plugin (client.authentication.k8s.io v1 and v1beta1). One run at a time,
+ * shared by all who wait; none before the first request of an opened context.
+ */
+export class ExecCredential implements Credential {
+  readonly #context: ResolvedContext
+  readonly #plugin: ExecPlugin
+  readonly #options: ExecOptions
+  readonly #closed = new AbortController()
+  #held: Held | null = null
+  #running: Promise<Held> | null = null
+
+  constructor(context: ResolvedContext, plugin: ExecPlugin, options: ExecOptions) {
+    this.#context = context
+    this.#plugin = plugin
+    this.#options = options
+  }
+
+  async grant(): Promise<Grant> {
+    if (this.#held !== null && this.#held.renewAt > this.#options.clock.now()) {
+      return this.#held
+    }
+    return this.#run()
+  }
+
+  async renew(refused: Grant): Promise<boolean> {
+    // Another request may have renewed meanwhile: then its outcome is the newer one.
+    if (this.#running === null && this.#held !== null && this.#held !== refused) return true
+    await this.#run()
+    return true
+  }
+
+  async hasChanged(): Promise<boolean> {
+    return false
+  }
+
+  close(): void {
+    this.#closed.abort()
+  }
+
+  #run(): Promise<Held> {
+    this.#running ??= this.#runOnce()
+      .catch((error: unknown) => {
+        if (error instanceof AppError && !this.#closed.signal.aborted) this.#options.onSignInFailure?.(error)
+        throw error
+      })
+      .finally(() => {
+        this.#running = null
+      })
+    return this.#running
+  }
+
+  async #runOnce(): Promise<Held> {
+    const { clock, signIns } = this.#options
+    const { interactiveMode, args } = this.#plugin
+    if (interactiveMode === 'Always' && !signIns.canPrompt) {
+      throw this.#failure(
+        `The exec plugin for ${this.#context.userLabel} requires input (interactiveMode: Always), but standard input is not a terminal.`,
+      )
+    }
+    const isInteractive = interactiveMode !== 'Never' && signIns.canPrompt
+    const { command, env } = await this.#locate()
+    const outcome = await signIns.run({
+      context: this.#context.id,
+      command,
+      args,
+      env: normalizeEnvironment({ ...env, ...(await this.#environment(isInteractive)) }, process.platform),
+      isInteractive,
+      clock,
+      signal: this.#closed.signal,
+    })
+    this.#held = this.#accept(outcome)
+    return this.#held
+  }
+
+  async #locate(): Promise<{ readonly command: string; readonly env: Environment }> {
+    const { command: name, installHint } = this.#plugin
+    const own = await findCommand(name, this.#options.env)
+    if (own !== null) return { command: own, env: this.#options.env }
+    const env = { ...this.#options.env, PATH: await this.#options.pluginPath() }
+    const command = await findCommand(name, env)
+    if (command !== null) return { command, env }
+    throw this.#failure(
+      `The exec plugin ${name} for ${this.#context.userLabel} was not found or is not executable.`,
+      `PATH is ${env.PATH || 'empty'}\n${installHint}`,
+    )
+  }
+
+  async #environment(interactive: boolean): Promise<Environment> {
+    const { apiVersion, clusterInfo, provideClusterInfo, env } = this.#plugin
+    const { 'certificate-authority': _file, ...cluster } = clusterInfo
+    const { authority } = this.#context.tls
+    const data =
+      provideClusterInfo && authority?.type === 'file'
+        ? await readMaterial(authority, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
+        : null
+    const spec = {
+      ...(provideClusterInfo && {
+        cluster: {
+          ...cluster,
+          ...(data !== null && { 'certificate-authority-data': Buffer.from(data).toString('base64') }),
+        },
+      }),
+      interactive,
+    }
+    return {
+      ...Object.fromEntries(env.map(({ name, value }) => [name, value])),
+      KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
+    }
+  }
+
+  #accept(outcome: PluginOutcome): Held {
+    const name = commandLine(this.#plugin.command, this.#plugin.args)
+    if (this.#closed.signal.aborted) {
+      throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
+    }
+    if (outcome.type === 'cancelled') throw this.#failure('Sign-in was canceled.')
+    const fail = (message: string): AppError => this.#failure(message, outcome.stderr)
+    if (outcome.type === 'failed')
+      throw fail(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
+    if (outcome.code === null) throw fail(`The exec plugin ${name} was terminated by ${outcome.signal}.`)
+    if (outcome.code !== 0) throw fail(`The exec plugin ${name} exited with code ${outcome.code}.`)
+    const held = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
+    if (typeof held === 'string')
+      throw fail(`The exec plugin ${name} returned an invalid credential: ${held}.`)
+    return held
+  }
+
+  #failure(message: string, details = ''): AppError {
+    const causes = redactText(stripVTControlCharacters(details))
+      .split('\n')
+      .map(line => line.trimEnd())
+      .filter(line => line !== '')
+    const body: AppErrorBody = {
+      kind: 'loginNeeded',
+      context: this.#context.id,
+      message: redactText(message),
+      reason: 'ExecPlugin',
+      ...(causes.length === 0 ? {} : { causes }),
+    }
+    return new AppError(body)
+  }
+}
+
+/** The credential that a plugin printed, or the reason it is invalid. */
+function parseExecCredential(stdout: string, apiVersion: string, now: number): Held | string {
+  if (stdout.trim() === '') return 'the output is empty'
+  const printed = parseOutput(stdout)
+  if (typeof printed !== 'object') return 'the output is not a JSON or YAML object'
+  const field = (...path: readonly string[]): string => textAt(printed, ...path)
+  if (!['', 'ExecCredential'].includes(field('kind')))
+    return `kind is ${field('kind')} instead of ExecCredential`
+  if (field('apiVersion') !== apiVersion)
+    return `apiVersion is ${field('apiVersion') || 'empty'} instead of ${apiVersion}`
+  const token = field('status', 'token')
+  const certificate = field('status', 'clientCertificateData')
+  const key = field('status', 'clientKeyData')
+  if ((certificate === '') !== (key === '')) return 'clientCertificateData and clientKeyData must both be set'
+  if (token === '' && certificate === '') return 'status has neither a token nor a client certificate'
+  const expires = Date.parse(field('status', 'expirationTimestamp'))
+  // Plugins return their cached token until it expires, so renewing it early again would not help.
+  const margin = expires - now > expiryMarginMillis ? expiryMarginMillis : 0
+  return {
+    authorization: token === '' ? '' : `Bearer ${token}`,
+    certificate: certificate === '' ? null : { certificate, key },
+    // Go's zero time, in the year 1, means no expiry.
+    renewAt: expires >= 0 ? expires - margin : Number.POSITIVE_INFINITY,
+  }
+}
+
+function parseOutput(stdout: string): unknown {
+  try {
+    return parse(stdout, { uniqueKeys: false, logLevel: 'error' })
+  } catch {
+    return undefined // The parser's message would quote the credential.
+  }
+}

@@ -1,0 +1,119 @@
+import {
+  idTokenClaims,
+  type OidcProvider,
+  type OidcTokens,
+  type ResolvedContext,
+  readOidcTokens,
+  updateOidcTokens,
+} from '#main/cluster/kubeconfig/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import type { Credential, Grant } from './grant.ts'
+import { type IssuerOptions, OidcIssuer } from './oidcIssuer.ts'
+
+const expiryMarginMs = 10_000
+
+/**
+ * Refresh results whose save failed, by file and user. The next attempt of any context saves them instead of
+ * reusing the spent token.
+ */
+const unsaved = new Map<string, { readonly spent: string; readonly tokens: OidcTokens }>()
+
+export interface OidcOptions extends IssuerOptions {
+  readonly clock: Clock
+  /** Registers a credential to be masked in logs. */
+  readonly secret?: (value: string) => void
+}
+
+/**
+ * The `oidc` auth-provider. Many issuers accept a refresh token only once, and kubectl shares it
+ * with us, so every refresh starts from the kubeconfig file and saves its result there.
+ */
+export class OidcCredential implements Credential {
+  readonly #provider: OidcProvider
+  readonly #options: OidcOptions
+  readonly #issuer: OidcIssuer
+  readonly #closed = new AbortController()
+  /** The tokens last seen in the file. */
+  #tokens: OidcTokens
+  readonly #userKey: string
+  #grant: Grant | null = null
+  #refreshing: Promise<void> | null = null
+
+  constructor(context: ResolvedContext, provider: OidcProvider, options: OidcOptions) {
+    this.#options = options
+    this.#provider = provider
+    this.#issuer = new OidcIssuer(context, provider, options)
+    this.#tokens = provider
+    this.#userKey = JSON.stringify([provider.file, provider.user])
+  }
+
+  async grant(): Promise<Grant> {
+    if (this.#isExpired(this.#tokens)) await this.#refresh()
+    const authorization = `Bearer ${this.#tokens.idToken}`
+    if (this.#grant?.authorization !== authorization) this.#grant = { authorization, certificate: null }
+    return this.#grant
+  }
+
+  async renew(refused: Grant): Promise<boolean> {
+    if (refused.authorization === `Bearer ${this.#tokens.idToken}`) await this.#refresh()
+    return true
+  }
+
+  async hasChanged(): Promise<boolean> {
+    const { idToken, refreshToken } = await readOidcTokens(this.#provider)
+    return idToken !== this.#tokens.idToken || refreshToken !== this.#tokens.refreshToken
+  }
+
+  close(): void {
+    this.#closed.abort()
+  }
+
+  #isExpired({ idToken }: OidcTokens): boolean {
+    return idTokenClaims(idToken).expiresAt - expiryMarginMs <= this.#options.clock.now()
+  }
+
+  #refresh(): Promise<void> {
+    this.#refreshing ??= this.#refreshOnce().finally(() => {
+      this.#refreshing = null
+    })
+    return this.#refreshing
+  }
+
+  async #refreshOnce(): Promise<void> {
+    const stale = this.#tokens.idToken
+    const isFresh = (tokens: OidcTokens): boolean => tokens.idToken !== stale && !this.#isExpired(tokens)
+    this.#tokens = this.#mask(await readOidcTokens(this.#provider))
+    if (isFresh(this.#tokens)) return
+    const { issuer, clientId } = this.#provider
+    if (this.#tokens.refreshToken === '' || issuer === '' || clientId === '') {
+      throw this.#issuer.failure(
+        'the token has expired or was rejected, and the kubeconfig is missing refresh-token, idp-issuer-url or client-id',
+      )
+    }
+    const { signal } = this.#closed
+    const endpoint = await this.#issuer.tokenEndpoint(signal)
+    this.#tokens = await updateOidcTokens(
+      this.#provider,
+      { clock: this.#options.clock, signal },
+      async stored =>
+        this.#mask(isFresh(stored) ? stored : await this.#exchange(endpoint, stored.refreshToken)),
+    )
+    unsaved.delete(this.#userKey)
+    if (this.#tokens.idToken === '') throw this.#issuer.failure('the issuer returned no id_token')
+  }
+
+  async #exchange(endpoint: string, spent: string): Promise<OidcTokens> {
+    const pending = unsaved.get(this.#userKey)
+    if (pending?.spent === spent) return pending.tokens
+    const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, spent)
+    const tokens = { idToken, refreshToken: refreshToken || spent }
+    unsaved.set(this.#userKey, { spent, tokens })
+    return tokens
+  }
+
+  #mask(tokens: OidcTokens): OidcTokens {
+    this.#options.secret?.(tokens.idToken)
+    this.#options.secret?.(tokens.refreshToken)
+    return tokens
+  }
+}

@@ -1,0 +1,138 @@
+import { createSecureContext } from 'node:tls'
+import type { Dispatcher } from 'undici'
+import type { OidcProvider, OidcTokens, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import { redactText } from '#main/platform/diagnostics/redact.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { textAt, tryParseJson } from '#shared/kube/index.ts'
+import type { Environment } from './command.ts'
+import { networkFailure } from './failure.ts'
+import { proxyFromEnvironment } from './proxy.ts'
+import { maxRedirects, redirectLocation } from './redirect.ts'
+import { limitedText } from './response.ts'
+import { readMaterial } from './tls.ts'
+import { agent, createTransport } from './transport.ts'
+import { trustOptions, verifyHostname } from './trust.ts'
+
+export interface IssuerOptions {
+  readonly env: Environment
+  /** Logs a problem with this machine. */
+  readonly warn: (message: string) => void
+}
+
+type Request = Pick<Dispatcher.RequestOptions, 'method' | 'body'> & {
+  readonly headers?: Readonly<Record<string, string>>
+  readonly signal?: AbortSignal
+}
+type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly value: unknown }
+
+const timeoutMs = 30_000
+
+/** HTTP client for an OpenID Connect issuer. Every method throws AppError. */
+export class OidcIssuer {
+  readonly #context: ResolvedContext
+  readonly #provider: OidcProvider
+  readonly #options: IssuerOptions
+
+  constructor(context: ResolvedContext, provider: OidcProvider, options: IssuerOptions) {
+    this.#context = context
+    this.#provider = provider
+    this.#options = options
+  }
+
+  async tokenEndpoint(signal: AbortSignal): Promise<string> {
+    const address = `${this.#provider.issuer.replace(/\/+$/, '')}/.well-known/openid-configuration`
+    const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
+    this.#checkAvailable(statusCode)
+    const endpoint = textAt(value, 'token_endpoint')
+    if (endpoint === '') throw this.failure(`${address} returned no token_endpoint (status ${statusCode})`)
+    return endpoint
+  }
+
+  /** Spends a refresh token. Either returned token may be empty. */
+  async refresh(endpoint: string, refreshToken: string): Promise<OidcTokens> {
+    const { clientId, clientSecret } = this.#provider
+    const post = (fields: Record<string, string>, headers: Record<string, string>): Promise<Response> =>
+      this.#fetch(endpoint, {
+        method: 'POST',
+        headers: { ...headers, 'content-type': 'application/x-www-form-urlencoded' },
+        body: String(
+          new URLSearchParams({ grant_type: 'refresh_token', refresh_token: refreshToken, ...fields }),
+        ),
+      })
+    // Issuers accept client credentials in the header or in the form. Go tries them in this order.
+    const basic = btoa(`${encodeURIComponent(clientId)}:${encodeURIComponent(clientSecret)}`)
+    let response = await post({}, { authorization: `Basic ${basic}` })
+    if (response.statusCode >= 400) {
+      response = await post({ client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) }, {})
+    }
+    this.#checkAvailable(response.statusCode)
+    const field = (name: string): string => textAt(response.value, name)
+    if (response.statusCode < 300) return { idToken: field('id_token'), refreshToken: field('refresh_token') }
+    const reason =
+      field('error_description') || field('error') || `${endpoint} returned status ${response.statusCode}`
+    throw this.failure(reason.replaceAll(refreshToken, '…'))
+  }
+
+  failure(reason: string): AppError {
+    const { id, userLabel } = this.#context
+    const message = redactText(`Cannot refresh the ID token for ${userLabel}: ${reason}. Sign in again.`)
+    return new AppError({ kind: 'loginNeeded', context: id, message, reason: 'Oidc' })
+  }
+
+  /** An outage leaves the refresh token valid, so the session retries instead of asking for a sign-in. */
+  #checkAvailable(status: number): void {
+    if (status !== 429 && status < 500) return
+    const message = `Cannot refresh the ID token: the issuer returned status ${status}. Try again later.`
+    throw new AppError({ kind: 'unreachable', context: this.#context.id, message, reason: 'Oidc' })
+  }
+
+  async #fetch(address: string, request: Request, redirects = 0): Promise<Response> {
+    const url = URL.parse(address)
+    const protocols = this.#provider.issuer.startsWith('http:') ? ['http:', 'https:'] : ['https:']
+    if (url === null || !protocols.includes(url.protocol))
+      throw this.failure(`${address} is not an HTTPS URL`)
+    const response = await this.#send(url, request)
+    const next = redirectLocation(response, address)
+    if (next === null || redirects === maxRedirects) return response
+    // Only the discovery request, which has no credentials, may leave its origin.
+    const isSafe = request.method === 'GET' || (next.origin === url.origin && response.statusCode >= 307)
+    return isSafe ? this.#fetch(next.href, request, redirects + 1) : response
+  }
+
+  async #send({ origin, pathname, search }: URL, request: Request): Promise<Response> {
+    const { env, warn } = this.#options
+    const { authority } = this.#provider
+    const { id, userLabel } = this.#context
+    const ca =
+      authority && (await readMaterial(authority, `idp-certificate-authority of the ${userLabel}`, { id }))
+    const proxyUrl = proxyFromEnvironment(origin, env)
+    const tls = {
+      secureContext: createSecureContext(trustOptions(ca, warn)),
+      checkServerIdentity: verifyHostname,
+    }
+    const transport = createTransport({ origin, socketPath: '', proxyUrl, tls, warn })
+    try {
+      const response = await transport.request({
+        ...request,
+        origin,
+        path: pathname + search,
+        headers: { ...request.headers, accept: 'application/json', 'user-agent': agent },
+        headersTimeout: timeoutMs,
+        bodyTimeout: timeoutMs,
+      })
+      return { ...response, value: tryParseJson(await limitedText(response)) }
+    } catch (error) {
+      const destination = {
+        context: id,
+        server: origin,
+        proxyUrl,
+        clusterLabel: userLabel,
+        tlsServerName: '',
+      }
+      const { body } = networkFailure(error, destination, 'refresh the ID token')
+      throw new AppError({ ...body, reason: 'Oidc', message: `Cannot refresh the ID token. ${body.message}` })
+    } finally {
+      void transport.destroy()
+    }
+  }
+}

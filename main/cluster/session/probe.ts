@@ -1,0 +1,54 @@
+import { AppError } from '#shared/errors/index.ts'
+import { textAt } from '#shared/kube/index.ts'
+import type { ApiRequest, ApiResponse } from './types.ts'
+
+type Send = (request: ApiRequest) => Promise<ApiResponse>
+
+const timeoutMillis = 10_000
+
+/** The server's version, such as `v1.36.3`. Empty if the API is reachable but `/version` is not. @throws AppError */
+export async function readVersion(send: Send): Promise<string> {
+  try {
+    return textAt(await readJson(send, '/version'), 'gitVersion')
+  } catch (error) {
+    if (hasKind(error, 'denied', 'gone')) return ''
+    if (!hasKind(error, 'serverFault', 'invalid')) throw error
+    // Some gateways forward only /api and /apis.
+    await readJson(send, '/api', 'fail').catch((apiError: unknown) => {
+      throw hasKind(apiError, 'loginNeeded') ? apiError : error
+    })
+    return ''
+  }
+}
+
+async function readJson(send: Send, path: string, whenThrottled: 'wait' | 'fail' = 'wait'): Promise<unknown> {
+  const purpose = 'get the API server version'
+  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMillis })
+  return response.json()
+}
+
+function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]): boolean {
+  return error instanceof AppError && kinds.includes(error.body.kind)
+}
+
+/** Whether the server responds at all, even with an error. */
+export function isAnswering(send: Send): Promise<boolean> {
+  return readJson(send, '/version', 'fail').then(
+    () => true,
+    (error: unknown) => !(error instanceof AppError && error.body.kind === 'unreachable'),
+  )
+}
+
+/** Who the server takes us for; empty when it does not say. @throws AppError */
+export async function readUserName(send: Send): Promise<string> {
+  const response = await send({
+    // Not built with client-node: loading it here would delay the first rows of every connection.
+    method: 'POST',
+    path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+    body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),
+    purpose: 'get the current user',
+    whenThrottled: 'fail',
+    idleTimeout: timeoutMillis,
+  })
+  return textAt(await response.json(), 'status', 'userInfo', 'username')
+}

@@ -1,0 +1,44 @@
+import type { Clock } from '#shared/async/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { orAborted } from './orAborted.ts'
+import { isRepeatable } from './send.ts'
+import type { ApiRequest } from './types.ts'
+
+/** As in client-go's rest/with_retry.go. */
+const maxRetries = 10
+const maxRetriesWithoutHeader = 3
+/** A longer Retry-After is reported instead of waited for. */
+const maxDelayMs = 30_000
+
+/** Milliseconds to wait before sending a failed request again, or null if it must not be retried. */
+export function retryDelay(
+  request: ApiRequest,
+  { status = 0, retryAfterSeconds, message }: AppErrorBody,
+  retries: number,
+): number | null {
+  // For an eviction, 429 is the verdict of a PodDisruptionBudget, which the caller shows.
+  const isEviction = request.method === 'POST' && request.path.endsWith('/eviction')
+  if (request.whenThrottled === 'fail' || isEviction) return null
+  // The watch cache returns 429 for as long as a conversion webhook fails.
+  if (message.includes('conversion webhook for ')) return null
+  if (retryAfterSeconds === undefined) {
+    return status === 429 && isRepeatable(request) && retries < maxRetriesWithoutHeader ? 1000 : null
+  }
+  // A write rejected with 429 did not happen. After a 5xx it may have, and consent covers only one.
+  const isRetryable = status === 429 || (status >= 500 && isRepeatable(request))
+  const delay = Math.max(retryAfterSeconds, 1) * 1000
+  return isRetryable && retries < maxRetries && delay <= maxDelayMs ? delay : null
+}
+
+/** Resolves to false if a signal aborts before the delay has passed. */
+export function waitToRetry(
+  delay: number,
+  clock: Clock,
+  signals: readonly (AbortSignal | undefined)[],
+): Promise<boolean> {
+  const { promise, resolve } = Promise.withResolvers<boolean>()
+  const timer = clock.after(delay, () => resolve(true))
+  return orAborted(promise, AbortSignal.any(signals.filter(signal => signal !== undefined)))
+    .catch(() => false)
+    .finally(() => timer.cancel())
+}

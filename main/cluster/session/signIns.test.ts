@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { TestClock } from '#test/support/session/index.ts'
+import { SignIns } from './signIns.ts'
+
+function runInTerminal(script: string, signal: AbortSignal) {
+  const signIns = new SignIns(true)
+  // So slow that its timers never fire during a test.
+  const clock = new TestClock(0.001)
+  const plugin = { context: 'test', command: process.execPath, args: ['-e', script], env: {} }
+  return { signIns, clock, outcome: signIns.run({ ...plugin, isInteractive: false, clock, signal }) }
+}
+
+test.each([
+  "process.kill(process.pid, 'SIGINT'); setInterval(() => {}, 1000)",
+  'process.exit(130)',
+  'process.exit(1)',
+])("waits for the command's own Ctrl+C before reporting a plugin that ended with %s", async script => {
+  const interrupted = new AbortController()
+  const { signIns, clock, outcome } = runInTerminal(script, interrupted.signal)
+  await expect.poll(() => clock.running).toBe(1)
+  expect(signIns.running.get()).toHaveLength(1)
+  interrupted.abort()
+  await outcome
+  expect(clock.running).toBe(0)
+})
+
+test('returns the output of a successful plugin without waiting', async () => {
+  const { outcome } = runInTerminal("console.log('token')", new AbortController().signal)
+  expect(await outcome).toMatchObject({ code: 0, stdout: 'token\n' })
+})

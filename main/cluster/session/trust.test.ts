@@ -1,0 +1,173 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import https from 'node:https'
+import net from 'node:net'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import tls from 'node:tls'
+import { promisify } from 'node:util'
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { Authority, json, type Pair, singleContext, TestServer } from '#test/support/session/index.ts'
+import { trustExtraCas, trustOptions } from './trust.ts'
+
+/** Only Linux takes the system's CAs from SSL_CERT_FILE. */
+const onLinux = test.runIf(process.platform === 'linux')
+const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
+/** Known to the system, as those of companies are. */
+let company: Authority
+let cluster: Authority
+let pairs: { readonly company: Pair; readonly cluster: Pair }
+const closing: (() => unknown)[] = []
+
+beforeAll(() => {
+  company = new Authority('company')
+  cluster = new Authority('cluster')
+  pairs = { company: company.issue('IP:127.0.0.1'), cluster: cluster.issue('IP:127.0.0.1') }
+  writeFileSync(path.join(folder, 'system.pem'), company.pair.cert)
+})
+afterEach(async () => {
+  for (const close of closing.splice(0)) await close()
+})
+afterAll(() => {
+  rmSync(folder, { recursive: true, force: true })
+})
+
+async function serve(pair: Pair): Promise<TestServer> {
+  const server = await new TestServer(pair).listen()
+  closing.push(() => server.close())
+  return server
+}
+
+/** The first state of a context that a program of its own opens, as the first one it opens. */
+async function firstState(server: TestServer, more: object, prelude = ''): Promise<unknown> {
+  const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
+  const program = `
+    import { contextTo, openTo, stateWhen } from ${module('../../../test/support/session/open.ts')}
+    import { createSettings } from ${module('../../platform/settings/index.ts')}
+    import { systemClock } from ${module('../../../shared/async/index.ts')}
+    ${prelude}
+    const settings = createSettings(process.argv[1], { clock: systemClock })
+    const session = openTo(contextTo(process.argv[2], JSON.parse(process.argv[3])), { settings })
+    console.log(JSON.stringify(await stateWhen(session)))
+    session.close()`
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    [
+      '--input-type=module',
+      '-e',
+      program,
+      path.join(folder, 'settings.json'),
+      `https://127.0.0.1:${server.port}`,
+      JSON.stringify({
+        tls: {
+          authority: { type: 'data', base64: Buffer.from(cluster.pair.cert).toString('base64') },
+          serverName: '',
+          insecure: false,
+        },
+        ...more,
+      }),
+    ],
+    { env: { PATH: process.env.PATH, SSL_CERT_FILE: path.join(folder, 'system.pem') } },
+  )
+  return JSON.parse(stdout)
+}
+
+onLinux(
+  'an authority of the system is trusted for the issuer of tokens, whatever was opened before',
+  async () => {
+    const server = await serve(pairs.cluster)
+    const issuer = await serve(pairs.company)
+    const url = `https://127.0.0.1:${issuer.port}`
+    issuer.answer = ({ url: asked }, response) =>
+      asked === '/token'
+        ? json(response, 200, { id_token: 'a.b.c' })
+        : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
+    const provider = {
+      issuer: url,
+      clientId: 'c',
+      clientSecret: '',
+      idToken: 'x',
+      refreshToken: 'r',
+      file: path.join(folder, 'config'),
+      user: 'corp',
+    }
+    const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
+    writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
+    expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
+      phase: 'ready',
+    })
+  },
+)
+
+onLinux('an authority of the system is trusted for a proxy, whatever was opened before', async () => {
+  const server = await serve(pairs.cluster)
+  const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
+    const through = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
+      socket.write('HTTP/1.1 200 OK\r\n\r\n')
+      through.pipe(socket).pipe(through)
+    })
+    socket.on('error', () => through.destroy())
+    through.on('error', () => socket.destroy())
+  })
+  await new Promise<void>(resolve => proxy.listen(0, '127.0.0.1', resolve))
+  closing.push(() => proxy.close())
+  const { port } = proxy.address() as net.AddressInfo
+  expect(await firstState(server, { proxyUrl: `https://127.0.0.1:${port}` })).toMatchObject({
+    phase: 'ready',
+  })
+})
+
+test('a system whose authorities cannot be had is told, and asked again the next time', async () => {
+  const isAsked = vi
+    .spyOn(tls, 'getCACertificates')
+    .mockImplementationOnce(() => {
+      throw new Error('no store')
+    })
+    .mockImplementation(() => [company.pair.cert])
+  const isSet = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
+  const told: string[] = []
+  for (let count = 0; count < 3; count++) trustOptions(undefined, message => told.push(message))
+  expect(told).toEqual(['Cannot load the system CA certificates: no store'])
+  expect(isAsked).toHaveBeenCalledTimes(3)
+  expect(isSet.mock.calls).toEqual([[[company.pair.cert]]])
+  vi.restoreAllMocks()
+})
+
+onLinux.each([
+  ['lacks setDefaultCACertificates', 'delete tls.setDefaultCACertificates'],
+  [
+    'rejects sigalgs',
+    `const create = tls.createSecureContext
+    tls.createSecureContext = options => { if (options.sigalgs) throw new Error('no'); return create(options) }`,
+  ],
+])('trusts a system CA when the runtime %s', async (_name, patch) => {
+  const withoutCa = { tls: { serverName: '', insecure: false } }
+  const state = await firstState(
+    await serve(pairs.company),
+    withoutCa,
+    `import tls from 'node:tls'; ${patch}`,
+  )
+  expect(state).toMatchObject({ phase: 'ready' })
+})
+
+test('trusts the CAs of an extra file, and keeps the system CAs if the file is invalid', () => {
+  vi.spyOn(tls, 'getCACertificates').mockReturnValue(['system'])
+  const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
+  const file = path.join(folder, 'extra.pem')
+  const warnings: string[] = []
+  const load = (text: string): unknown => {
+    writeFileSync(file, text)
+    trustExtraCas(file)
+    trustOptions(undefined, message => warnings.push(message))
+    return setDefault.mock.lastCall?.[0]
+  }
+  const certificates = [company.pair.cert, cluster.pair.cert].map(pem => pem.replaceAll('\r', ''))
+  expect(load(`# Company CAs\n${certificates.join('')}`)).toEqual(['system', ...certificates])
+  expect(warnings).toEqual([])
+  expect(load('not PEM')).toEqual(['system'])
+  expect(warnings).toEqual([
+    `Cannot load NODE_EXTRA_CA_CERTS (${file}): the file contains no PEM certificate`,
+  ])
+  trustExtraCas(undefined)
+  vi.restoreAllMocks()
+})

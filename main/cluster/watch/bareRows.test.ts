@@ -1,0 +1,43 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { systemClock } from '#shared/async/index.ts'
+import { PlainApi, PlainSession, pods, refuse, ScriptedServer } from '#test/support/watch/index.ts'
+import { createWatches, type WatchStore } from './index.ts'
+
+/** Lists Pods from a server that cannot watch and whose Table rows have no `object`. */
+async function list(namespace: string) {
+  const server = new ScriptedServer()
+  const table = { kind: 'Table', columnDefinitions: [{ name: 'Name' }], rows: [{ cells: ['web'] }] }
+  server.script = ({ query }, response) => {
+    if (query.has('watch')) refuse(response, 405, 'MethodNotAllowed')
+    else response.end(JSON.stringify(table))
+    return true
+  }
+  const api = new PlainApi(new PlainSession(await server.start()))
+  const names = new Set<string>()
+  const ignore = (): void => undefined
+  const store: WatchStore = {
+    ...{ setColumns: ignore, begin: ignore, remove: ignore, commit: ignore, clear: ignore },
+    put: item => void names.add(`${item.namespace}/${item.name}`),
+  }
+  const target = { resource: pods, namespace, labelSelector: '', fieldSelector: '' }
+  const watches = createWatches({ clock: systemClock, random: () => 0, log: ignore })
+  const share = watches.share(api, target, { form: 'table', create: () => store })
+  onTestFinished(async () => {
+    share.release()
+    api.close()
+    await server.stop()
+  })
+  return { share, names }
+}
+
+test('lists rows without an object in one namespace', async () => {
+  const { share, names } = await list('shop')
+  await expect.poll(() => share.isSynced).toBe(true)
+  expect([...names]).toEqual(['shop/web'])
+})
+
+test('reports an error instead of an empty list if the namespace of the rows is unknown', async () => {
+  const { share } = await list('')
+  await expect.poll(() => JSON.stringify(share.phase.get())).toContain('items without metadata')
+  expect(share.isSynced).toBe(false)
+})

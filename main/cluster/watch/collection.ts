@@ -1,0 +1,498 @@
+import type { Buffer } from 'node:buffer'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ApiRequest } from '#main/cluster/session/index.ts'
+import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import type { WatchFallback } from '#shared/ipc/index.ts'
+import { deliversEvents, mayHaveMissedEvents } from './checks.ts'
+import { Connection, connectionError, headerTimeout } from './connection.ts'
+import type { Outcome, Step } from './decisions.ts'
+import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
+import type { ProbeSource } from './delivery.ts'
+import type { WatchEnvironment } from './environment.ts'
+import { LineSplitter, LineTooLong } from './lines.ts'
+import type { Phases } from './phases.ts'
+import type { Pulsing } from './pulse.ts'
+import { checkVersionReached } from './restore.ts'
+import { StallGuard } from './stallGuard.ts'
+import {
+  checkRequest,
+  countRequest,
+  listRequest,
+  type ObjectName,
+  probeRequest,
+  reachedRequest,
+  streamRequest,
+  targetWords,
+  watchRequest,
+} from './target.ts'
+import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
+
+const pageSize = 500
+/** How long a streaming list may hang, before and after one has completed in this context. */
+const firstStreamTimeoutMs = 1200
+const streamTimeoutMs = 5000
+/** Doubles after each timeout, for slow servers. */
+const watchHeaderTimeoutMs = 4000
+/** The API server itself gives up on a request after 60 seconds. */
+const requestTimeoutMs = 65_000
+const confirmJitterMs = 500
+const openingBrace = 0x7b
+
+/**
+ * Carries out steps on one collection of the server: each is one request, or the pages of one
+ * list, whose content goes to the store, and ends with an outcome.
+ */
+export class CollectionReader implements Pulsing, ProbeSource {
+  readonly #api: ApiClient
+  readonly #target: WatchTarget
+  readonly #kind: StoreKind<WatchStore>
+  readonly isBackground: boolean
+  readonly #store: WatchStore
+  readonly #phases: Phases
+  readonly #environment: WatchEnvironment
+  /** Ends the requests of the step that is running, not its renewal. */
+  #step = new AbortController()
+  readonly #closed = new AbortController()
+  #interruption: Outcome | null = null
+  /** By the clock's `elapsed`, as are the next two. */
+  #startedAt = 0
+  #connection: Connection | null = null
+  #openedAt: number | null = null
+  #received = 0
+  /** The version to watch from; empty while there is no complete list. */
+  version = ''
+  lastByteAt = 0
+  #wasAway = false
+  #headerTimeoutMs = watchHeaderTimeoutMs
+  /** An existing object, for probes. */
+  #sample: ObjectName | null = null
+  #sampleDeleted: AbortController | null = null
+  #isStreamed = false
+
+  constructor(
+    api: ApiClient,
+    target: WatchTarget,
+    kind: StoreKind<WatchStore>,
+    store: WatchStore,
+    phases: Phases,
+    environment: WatchEnvironment,
+  ) {
+    this.#api = api
+    this.#target = target
+    this.#kind = kind
+    this.isBackground = kind.isBackground === true
+    this.#store = store
+    this.#phases = phases
+    this.#environment = environment
+  }
+
+  get isWatching(): boolean {
+    return this.#connection !== null && this.version !== ''
+  }
+
+  get canProbe(): boolean {
+    const isWatchable = this.#api.find(this.#target.resource)?.verbs.includes('watch') ?? true
+    return isWatchable && this.#sample !== null && this.version !== ''
+  }
+
+  async probe(signal: AbortSignal): Promise<boolean> {
+    const sample = this.#sample
+    if (sample === null) return false
+    this.#sampleDeleted = new AbortController()
+    const ended = AbortSignal.any([signal, this.#sampleDeleted.signal])
+    return this.#open(requestTimeoutMs, ended, linked => probeRequest(this.#parts(linked), sample))
+      .then(connection => deliversEvents(connection, this.#environment.clock))
+      .catch(() => false)
+  }
+
+  /** The server may be another one than before: the next watch asks whether it knows our version. */
+  distrust(): void {
+    this.#wasAway = true
+  }
+
+  /** @returns how the step came out, and for how many milliseconds its connection was open */
+  async perform(step: Step): Promise<{ readonly outcome: Outcome; readonly lived: number }> {
+    this.#step = new AbortController()
+    this.#interruption = null
+    this.#startedAt = this.#now()
+    this.#openedAt = null
+    const outcome = await this.#attempt(step)
+    return { outcome, lived: this.#openedAt === null ? 0 : this.#now() - this.#openedAt }
+  }
+
+  /** Ends the step that is running, unless its request is younger than `milliseconds`. */
+  interrupt(outcome: Outcome, milliseconds: number): void {
+    if (this.#now() - (this.#openedAt ?? this.#startedAt) < milliseconds) return
+    if (this.#connection !== null) this.#connection.interrupt(outcome)
+    else {
+      this.#interruption = outcome
+      this.#step.abort()
+    }
+  }
+
+  deliveryChanged(): void {
+    if (this.isWatching && this.#environment.delivery.state.get() === 'direct')
+      this.#showLive(this.#fallback())
+  }
+
+  async check(milliseconds: number): Promise<'alive' | 'silent'> {
+    const connection = this.#connection
+    const { version, lastByteAt } = this
+    if (connection === null || version === '') return 'alive'
+    try {
+      const check = await this.#open(milliseconds, this.#closed.signal, signal =>
+        checkRequest(this.#parts(signal), version),
+      )
+      // The answer tells that the server lives; what it holds comes by and by.
+      void mayHaveMissedEvents(check, this.#environment.clock).then(hasMissed => {
+        const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
+        if (!hasMissed || !isStillSilent) return
+        this.#environment.delivery.verify()
+        connection.interrupt({ type: 'renewed' })
+      })
+      return 'alive'
+    } catch (error) {
+      if (!isAppError(error)) return 'alive'
+      // A right that was taken back ends no watch by itself: servers ask at its start only.
+      if (error.body.kind === 'denied' || error.body.status === 410)
+        connection.interrupt({ type: 'failed', error: error.body })
+      // An answer of any kind comes from a living server; the old stream may serve on.
+      return error.body.kind === 'unreachable' ? 'silent' : 'alive'
+    }
+  }
+
+  stalled(error: AppErrorBody, lostAt?: number): void {
+    this.#phases.stalled(error, lostAt)
+    this.#connection?.interrupt({ type: 'stalled', error })
+  }
+
+  close(): void {
+    this.#environment.pulse.remove(this)
+    this.#closed.abort()
+    this.#step.abort()
+    this.#connection?.interrupt({ type: 'ended' })
+  }
+
+  get #isClosed(): boolean {
+    return this.#closed.signal.aborted
+  }
+
+  #now(): number {
+    return this.#environment.clock.elapsed()
+  }
+
+  async #attempt(step: Step): Promise<Outcome> {
+    try {
+      switch (step) {
+        case 'stream':
+          return await this.#stream()
+        case 'watch':
+          return await this.#watch()
+        case 'pages':
+        case 'poll':
+          return await this.#list(step)
+      }
+    } catch (error) {
+      if (this.#interruption !== null) return this.#interruption
+      if (error instanceof LineTooLong) return this.#malformed(error.message)
+      // The parser's own words quote the answer, which may be anything.
+      if (error instanceof SyntaxError) return this.#malformed('invalid JSON')
+      if (!isAppError(error)) throw error
+      if (error.body.reason === headerTimeout) {
+        if (step === 'stream') return { type: 'endless' }
+        this.#headerTimeoutMs = Math.min(this.#headerTimeoutMs * 2, requestTimeoutMs)
+        this.#environment.delivery.verify()
+      }
+      return { type: 'failed', error: error.body }
+    }
+  }
+
+  async #stream(): Promise<Outcome> {
+    this.version = ''
+    this.#received = 0
+    this.#isStreamed = true
+    this.#sample = null
+    this.#phases.listing()
+    const counting = new AbortController()
+    if (this.#kind.form === 'table') void this.#count(counting.signal)
+    try {
+      const connection = await this.#open(this.#streamTimeoutMs(), this.#step.signal, signal =>
+        streamRequest(this.#parts(signal), this.#watchSeconds()),
+      )
+      this.#store.begin()
+      return await this.#consume(connection)
+    } finally {
+      counting.abort()
+    }
+  }
+
+  async #watch(): Promise<Outcome> {
+    const { version } = this
+    const connection = await this.#open(this.#headerTimeoutMs, this.#step.signal, signal =>
+      watchRequest(this.#parts(signal), version, this.#watchSeconds()),
+    )
+    this.#headerTimeoutMs = watchHeaderTimeoutMs
+    this.#showLive(this.#fallback())
+    // After sleep, every watch reconnects at once. Their TLS handshakes go before the follow-up requests.
+    const { clock, random } = this.#environment
+    const delayMs = this.#now() - this.#startedAt + random() * confirmJitterMs
+    const timer = this.#wasAway ? clock.after(delayMs, () => void this.#confirm(connection, version)) : null
+    return this.#consume(connection).finally(() => timer?.cancel())
+  }
+
+  async #confirm(connection: Connection, version: string): Promise<void> {
+    // The new connection may pass through a different proxy.
+    this.#environment.delivery.verify()
+    const request = reachedRequest(this.#parts(this.#step.signal), version)
+    const isOpen = (): boolean => this.#connection === connection
+    const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)
+    if (result === 'unknown') return
+    this.#wasAway = false
+    if (result !== 'reached') connection.interrupt({ type: 'failed', error: result })
+  }
+
+  async #list(step: 'pages' | 'poll'): Promise<Outcome> {
+    // Between two polls the rows are as live as they get; only the first list shows progress.
+    const isQuiet = step === 'poll' && this.#phases.isSynced
+    if (!isQuiet) this.#phases.listing()
+    const decoder = this.#decoder()
+    let token = ''
+    let received = 0
+    let version = ''
+    this.version = ''
+    this.#isStreamed = false
+    this.#sample = null
+    this.#store.begin()
+    do {
+      const response = await this.#api.session.request(this.#pageRequest(token))
+      this.#openedAt ??= this.#now()
+      const page = decoder.page(decoder.parseJson(await response.text()))
+      if (page === null) return this.#malformed('not a list')
+      if (page.unnamed > 0) return this.#malformed('the list has items without metadata')
+      if (page.columns !== null) this.#store.setColumns(page.columns)
+      for (const item of page.items) {
+        this.#store.put(item)
+        if (this.#environment.slicer.isSpent()) await this.#environment.slicer.pause()
+        if (this.#isClosed) return { type: 'ended' }
+      }
+      received += page.items.length
+      if (!isQuiet) this.#phases.progress(received, totalOf(page, received))
+      this.#sample = page.items[0] ?? this.#sample
+      version = page.version
+      token = page.continue
+    } while (token !== '')
+    this.version = version
+    this.#store.commit()
+    this.#showLive(step === 'poll' ? 'polling' : this.#fallback())
+    return { type: 'listed' }
+  }
+
+  /** Reads a watch to its end. Without a version, it begins with the initial events. */
+  async #consume(connection: Connection): Promise<Outcome> {
+    const decoder = this.#decoder()
+    const lines = new LineSplitter()
+    this.#connection = connection
+    this.lastByteAt = this.#now()
+    this.#openedAt = this.lastByteAt
+    const guard = new StallGuard(this.#environment.clock, this.#streamTimeoutMs(), () =>
+      this.#held(connection),
+    )
+    let isStreaming = this.version === ''
+    try {
+      for (;;) {
+        if (this.version === '') guard.expect('initialEvents')
+        else if (lines.hasPartialLine) guard.expect('restOfLine')
+        const chunk = await connection.next()
+        if (chunk.type === 'interrupted') {
+          if (chunk.outcome.type !== 'stalled') this.#phases.seen()
+          return chunk.outcome
+        }
+        this.#phases.seen()
+        if (chunk.type === 'end') return this.#ending(lines.rest())
+        this.lastByteAt = this.#now()
+        guard.received(chunk.bytes.length)
+        const outcome = await this.#read(decoder, lines.push(chunk.bytes))
+        if (outcome !== null) return outcome
+        if (this.version === '') continue
+        if (isStreaming && !lines.hasPartialLine) {
+          isStreaming = false
+          this.#environment.delivery.streamCompleted()
+        }
+        this.#showLive(this.#fallback())
+      }
+    } catch (error) {
+      if (error instanceof LineTooLong) throw error
+      this.#phases.seen()
+      this.#wasAway = true
+      return { type: 'cut', error: connectionError(error, this.#api.session, this.#purpose()) }
+    } finally {
+      guard.cancel()
+      this.#connection = null
+      connection.close()
+    }
+  }
+
+  /** Takes in lines; an outcome ends the stream. */
+  async #read(decoder: Decoder, lines: Iterable<Buffer>): Promise<Outcome | null> {
+    const { slicer } = this.#environment
+    for (const line of lines) {
+      for (const event of decoder.events(line)) {
+        if (this.version === '' && decoder.hasSeenChange) return { type: 'endless' }
+        const outcome = this.#take(event)
+        if (outcome !== null) return outcome
+      }
+      if (slicer.isSpent()) await slicer.pause()
+      if (this.#isClosed) return { type: 'ended' }
+    }
+    if (this.version === '' && this.#received > 0) this.#phases.progress(this.#received, null)
+    return null
+  }
+
+  #take(event: WatchEvent): Outcome | null {
+    switch (event.type) {
+      case 'columns':
+        this.#store.setColumns(event.columns)
+        return null
+      case 'put':
+        this.#sample ??= event.item
+        this.#store.put(event.item)
+        return this.#advance(event.item.version)
+      case 'remove':
+        if (this.#sample?.name === event.item.name) {
+          this.#sample = null
+          this.#sampleDeleted?.abort()
+        }
+        this.#store.remove(event.item.namespace, event.item.name)
+        return this.#advance(event.item.version)
+      case 'bookmark':
+        return this.#bookmark(event.version, event.endsInitialEvents)
+      case 'error':
+        return { type: 'failed', error: this.#inPlace(event.error) }
+      case 'malformed':
+        return this.#malformed(event.why)
+    }
+  }
+
+  /** During initial events an object's own version is no place to go on from. */
+  #advance(version: string): null {
+    if (this.version === '') this.#received++
+    else if (version !== '') this.version = version
+    return null
+  }
+
+  #bookmark(version: string, endsInitialEvents: boolean): Outcome | null {
+    if (version === '') return this.#malformed('a bookmark has no resourceVersion')
+    if (this.version === '') {
+      if (!endsInitialEvents) return null
+      this.#store.commit()
+    }
+    this.version = version
+    return null
+  }
+
+  #held(connection: Connection): void {
+    if (this.version === '') connection.interrupt({ type: 'endless' })
+    else {
+      const message = 'The watch stopped in the middle of an event.'
+      this.#environment.delivery.verify()
+      connection.interrupt({ type: 'stalled', error: this.#inPlace({ kind: 'unreachable', message }) })
+    }
+  }
+
+  #fallback(): WatchFallback | undefined {
+    if (this.#environment.delivery.state.get() !== 'direct') return 'unconfirmed'
+    return this.#isStreamed ? undefined : 'listWatch'
+  }
+
+  #showLive(fallback: WatchFallback | undefined): void {
+    if (this.#isClosed) return
+    const { pulse, delivery } = this.#environment
+    pulse.add(this)
+    if (fallback === 'unconfirmed' || delivery.state.get() === 'buffered') delivery.verify()
+    this.#phases.live(fallback, this.#api.session.state.get().damage)
+  }
+
+  #streamTimeoutMs(): number {
+    return this.#environment.delivery.hasStreamed ? streamTimeoutMs : firstStreamTimeoutMs
+  }
+
+  /** The number of objects, for the progress line; without it there is just no total. */
+  async #count(signal: AbortSignal): Promise<void> {
+    try {
+      const response = await this.#api.session.request(countRequest(this.#parts(signal)))
+      const page = this.#decoder().page(await response.json())
+      // Servers leave the number out where selectors are used, and where one page held everything.
+      if (page?.remaining == null || signal.aborted || this.version !== '') return
+      this.#phases.progress(this.#received, page.remaining + 1)
+    } catch (error) {
+      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#words()}`, error)
+    }
+  }
+
+  #open(
+    milliseconds: number,
+    signal: AbortSignal,
+    request: (signal: AbortSignal) => ApiRequest,
+  ): Promise<Connection> {
+    return Connection.open(this.#api.session, this.#environment.clock, milliseconds, signal, request)
+  }
+
+  #pageRequest(token: string): ApiRequest {
+    const request = listRequest(this.#parts(this.#step.signal), pageSize, token)
+    return { ...request, idleTimeout: requestTimeoutMs }
+  }
+
+  #parts(signal: AbortSignal) {
+    const { form, needsRowObjects } = this.#kind
+    const hasRowObjects = needsRowObjects?.(this.#target.resource) === true
+    return { target: this.#target, form, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
+  }
+
+  /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
+  #watchSeconds(): number {
+    return Math.round(1800 + 1800 * this.#environment.random())
+  }
+
+  #decoder(): Decoder {
+    const { resource, namespace } = this.#target
+    return new Decoder(this.#kind.form, this.#target, this.#api.find(resource)?.kind ?? '', {
+      ...(this.#kind.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#kind),
+      // Across namespaces, a name alone does not identify an object.
+      allowsBareRows: namespace !== '' || !this.#isNamespaced(),
+    })
+  }
+
+  #isNamespaced(): boolean {
+    return this.#api.find(this.#target.resource)?.namespaced ?? true
+  }
+
+  #words(): string {
+    return targetWords(this.#target, this.#isNamespaced())
+  }
+
+  #purpose(): string {
+    return `watch ${this.#words()}`
+  }
+
+  #malformed(why: string): Outcome {
+    const message = `Invalid response from the API server (${why}). Reloading the list.`
+    return { type: 'malformed', error: this.#inPlace({ kind: 'serverFault', message }) }
+  }
+
+  /** @param rest what came after the last line end */
+  #ending(rest: Buffer): Outcome {
+    if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
+    if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')
+    const message = 'The connection was lost in the middle of a watch event.'
+    return { type: 'cut', error: this.#inPlace({ kind: 'unreachable', message }) }
+  }
+
+  #inPlace(error: AppErrorBody): AppErrorBody {
+    return { context: this.#api.context, resource: this.#purpose(), ...error }
+  }
+}
+
+function totalOf(page: ListPage, received: number): number | null {
+  if (page.continue === '') return received
+  return page.remaining === null ? null : received + page.remaining
+}

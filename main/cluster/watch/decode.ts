@@ -1,0 +1,252 @@
+import type { Buffer } from 'node:buffer'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import {
+  apiVersionOf,
+  isMapping,
+  type KubeObject,
+  type ObjectMeta,
+  parseExact,
+  stringOf,
+} from '#shared/kube/index.ts'
+import { defaultPrinter, type Printer } from '#shared/printing/printer.ts'
+import { errorOfStatus } from './status.ts'
+import type { DecodeOptions, Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
+import { withoutManagedFields } from './withoutManagedFields.ts'
+
+/** What one line of a watch says. */
+export type WatchEvent =
+  | { readonly type: 'columns'; readonly columns: readonly ReceivedColumn[] }
+  | { readonly type: 'put' | 'remove'; readonly item: Received }
+  | { readonly type: 'bookmark'; readonly version: string; readonly endsInitialEvents: boolean }
+  | { readonly type: 'error'; readonly error: AppErrorBody }
+  /** Not what a watch sends; `why` says so in words and quotes nothing: it goes to the log. */
+  | { readonly type: 'malformed'; readonly why: string }
+
+export interface ListPage {
+  readonly columns: readonly ReceivedColumn[] | null
+  readonly items: readonly Received[]
+  /** Entries that are missing from `items` because they cannot be identified. */
+  readonly unnamed: number
+  readonly version: string
+  /** Token of the next page; empty after the last. */
+  readonly continue: string
+  /** Objects after this page, where the server says. */
+  readonly remaining: number | null
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+/** Reads the answers of one stream. Content is not trusted: an odd shape is an outcome, not a crash. */
+export class Decoder {
+  readonly #form: Form
+  readonly #apiVersion: string
+  readonly #kind: string
+  readonly #keepsRowObjects: boolean
+  /** The namespace of Table rows without an object. Null if such rows are not accepted. */
+  readonly #bareNamespace: string | null
+  #nameColumn = -1
+  readonly parseJson: (text: string) => unknown
+  /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
+  hasSeenChange = false
+  /** Prints what came as plain objects where rows were asked for. */
+  #printer: Printer | null = null
+
+  /** @param kind of one object, for lists whose items do not say; may be empty. */
+  constructor(form: Form, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
+    this.#keepsRowObjects = options.keepsRowObjects === true
+    this.parseJson = options.isExact ? parseExact : JSON.parse
+    this.#form = form
+    this.#bareNamespace = form === 'table' && options.allowsBareRows ? target.namespace : null
+    this.#apiVersion = apiVersionOf(target.resource)
+    this.#kind = kind
+  }
+
+  /** The events of one line, in order. */
+  *events(line: Buffer): Generator<WatchEvent> {
+    const event = this.#parse(line)
+    if (!isMapping(event) || typeof event.type !== 'string' || !isMapping(event.object)) {
+      yield { type: 'malformed', why: `a line of ${line.length} bytes is not a watch event` }
+      return
+    }
+    const { type, object } = event
+    switch (type) {
+      case 'ADDED':
+      case 'MODIFIED':
+      case 'DELETED':
+        if (type !== 'ADDED') this.hasSeenChange = true
+        yield* this.#changes(type === 'DELETED' ? 'remove' : 'put', object)
+        return
+      case 'BOOKMARK':
+        // Columns come with the first event of a connection: of an empty list that is the bookmark.
+        yield* this.#tableColumns(object)
+        yield bookmarkOf(object)
+        return
+      case 'ERROR':
+        yield { type: 'error', error: errorOfStatus(object) }
+        return
+      default:
+        yield { type: 'malformed', why: 'the watch sent an event of unknown type' }
+    }
+  }
+
+  /** @returns null when the answer is no list. */
+  page(answer: unknown): ListPage | null {
+    if (!isMapping(answer)) return null
+    const hasRows = isTable(answer)
+    const entries = hasRows ? answer.rows : answer.items
+    // An empty list is `null` in the JSON of some servers.
+    if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
+    const metadata = isMapping(answer.metadata) ? answer.metadata : {}
+    const columns = hasRows ? this.#columnsOf(answer) : this.#printedColumns()
+    const items: Received[] = []
+    for (const entry of entries ?? []) {
+      const item = hasRows ? this.#rowOf(entry) : this.#objectItem(entry)
+      if (item !== null) items.push(item)
+    }
+    return {
+      columns,
+      items,
+      unnamed: (entries?.length ?? 0) - items.length,
+      version: stringOf(metadata.resourceVersion),
+      continue: stringOf(metadata.continue),
+      remaining: typeof metadata.remainingItemCount === 'number' ? metadata.remainingItemCount : null,
+    }
+  }
+
+  #parse(line: Buffer): unknown {
+    try {
+      const isFull = this.#form === 'objects' || this.#keepsRowObjects
+      return isFull ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
+    } catch {
+      return null
+    }
+  }
+
+  *#changes(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
+    if (isTable(object)) {
+      yield* this.#tableColumns(object)
+      for (const row of Array.isArray(object.rows) ? object.rows : []) yield changeOf(type, this.#rowOf(row))
+      return
+    }
+    if (this.#form === 'table' && this.#printer === null) {
+      const columns = this.#printedColumns()
+      if (columns !== null) yield { type: 'columns', columns }
+    }
+    yield changeOf(type, this.#objectItem(object))
+  }
+
+  *#tableColumns(object: Fields): Generator<WatchEvent> {
+    const columns = isTable(object) ? this.#columnsOf(object) : null
+    if (columns !== null) yield { type: 'columns', columns }
+  }
+
+  #columnsOf({ columnDefinitions }: Fields): readonly ReceivedColumn[] | null {
+    const columns = columnsOf(columnDefinitions)
+    if (columns !== null) this.#nameColumn = columns.findIndex(({ name }) => name.toLowerCase() === 'name')
+    return columns
+  }
+
+  /** Some aggregated API servers and proxies ignore `includeObject`. */
+  #rowOf(row: unknown): Received | null {
+    if (!isMapping(row)) return null
+    const { object, conditions } = row
+    const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
+    const namespace = this.#bareNamespace
+    let item: Received | null = null
+    if (isMapping(object) && isMapping(object.metadata))
+      item = itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
+    else if (namespace !== null) item = itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
+    return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
+  }
+
+  #printedColumns(): readonly ReceivedColumn[] | null {
+    if (this.#form !== 'table') return null
+    this.#printer ??= defaultPrinter()
+    return this.#printer.columns
+  }
+
+  #objectItem(value: unknown): Received | null {
+    if (!isMapping(value) || !isMapping(value.metadata)) return null
+    const item = itemOf(value.metadata, [], null)
+    if (item === null) return null
+    const object = {
+      // First as well, so that apiVersion and kind lead the printed object.
+      ...this.#typeOf(value),
+      ...value,
+      ...this.#typeOf(value),
+      metadata: this.#metadataOf(value.metadata),
+    } as KubeObject
+    return this.#form === 'table'
+      ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepsRowObjects ? object : null }
+      : { ...item, object }
+  }
+
+  /** Items of lists do not name their kind, and metadata forms name their own. */
+  #typeOf(value: Fields): { readonly apiVersion: string; readonly kind: string } {
+    const isOwn = typeof value.kind === 'string' && value.kind !== 'PartialObjectMetadata'
+    return isOwn && typeof value.apiVersion === 'string'
+      ? { apiVersion: value.apiVersion, kind: String(value.kind) }
+      : { apiVersion: this.#apiVersion, kind: this.#kind }
+  }
+
+  #metadataOf(metadata: Fields): ObjectMeta {
+    if (this.#form === 'objects') return metadata as unknown as ObjectMeta
+    const { managedFields: _, ...kept } = metadata
+    if (!isMapping(kept.annotations)) return kept as unknown as ObjectMeta
+    const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = kept.annotations
+    return { ...kept, annotations } as unknown as ObjectMeta
+  }
+}
+
+/** Custom resources can have the kind Table too, for example in DynamoDB controllers. */
+export function isTable({ kind, apiVersion = 'meta.k8s.io/v1' }: Fields): boolean {
+  return kind === 'Table' && stringOf(apiVersion).startsWith('meta.k8s.io/')
+}
+
+function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
+  return item === null
+    ? { type: 'malformed', why: 'the watch sent an object without a name' }
+    : { type, item }
+}
+
+/** A bookmark of a Table watch is a Table whose row carries the version. */
+function bookmarkOf(object: Fields): WatchEvent {
+  const row: unknown = isTable(object) && Array.isArray(object.rows) ? object.rows[0] : undefined
+  const carrier = isMapping(row) && isMapping(row.object) ? row.object : object
+  const metadata = isMapping(carrier.metadata) ? carrier.metadata : {}
+  const annotations = isMapping(metadata.annotations) ? metadata.annotations : {}
+  return {
+    type: 'bookmark',
+    version: stringOf(metadata.resourceVersion),
+    endsInitialEvents: annotations['k8s.io/initial-events-end'] === 'true',
+  }
+}
+
+function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): Received | null {
+  if (typeof metadata.name !== 'string') return null
+  return {
+    namespace: stringOf(metadata.namespace),
+    name: metadata.name,
+    uid: stringOf(metadata.uid),
+    version: stringOf(metadata.resourceVersion),
+    created: timeOf(metadata.creationTimestamp),
+    deleting: typeof metadata.deletionTimestamp === 'string',
+    cells,
+    object,
+  }
+}
+
+function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
+  if (!Array.isArray(definitions) || definitions.length === 0) return null
+  return definitions.filter(isMapping).map(({ name, type, description, priority }) => ({
+    name: stringOf(name),
+    type: stringOf(type),
+    description: stringOf(description),
+    priority: typeof priority === 'number' ? priority : 0,
+  }))
+}
+
+function timeOf(text: unknown): number {
+  const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
+  return Number.isNaN(time) ? 0 : time
+}

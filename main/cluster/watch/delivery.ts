@@ -1,0 +1,117 @@
+import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
+
+/** Whether watch events reach us as the server sends them. `buffered` also covers "could not be confirmed". */
+export type DeliveryState = 'unknown' | 'direct' | 'buffered'
+
+export interface ProbeSource {
+  /** True when the collection has an object to watch. */
+  readonly canProbe: boolean
+  /** Watches one object. Resolves to true if its event arrives while the response is still open. */
+  probe(signal: AbortSignal): Promise<boolean>
+}
+
+const firstDeadlineMs = 1200
+/** A connection that has worked gets more time before every watch switches to polling. */
+const recheckDeadlineMs = 5000
+/** A probe outlives the deadline, so that a slow server still proves itself. */
+const probeTimeoutMs = 25_000
+const probeRetryMs = 500
+const retryStreamingAfterMs = 300_000
+
+/** What one context has learned about the proxies between Gatehouse and the API server. */
+export class Delivery {
+  readonly state = new Observable<DeliveryState>('unknown')
+  readonly #clock: Clock
+  readonly #sources = new Set<ProbeSource>()
+  #probe: AbortController | null = null
+  #deadline: Timer | null = null
+  #nextProbe: Timer | null = null
+  #streamFailedAt = Number.NEGATIVE_INFINITY
+  #hasStreamed = false
+  #failures = 0
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** True once a streaming list has completed. */
+  get hasStreamed(): boolean {
+    return this.#hasStreamed
+  }
+
+  /** False while a streaming list would probably hang. */
+  get shouldStream(): boolean {
+    if (this.state.get() === 'buffered') return false
+    return this.#hasStreamed || this.#clock.elapsed() - this.#streamFailedAt > retryStreamingAfterMs
+  }
+
+  add(source: ProbeSource): void {
+    this.#sources.add(source)
+  }
+
+  remove(source: ProbeSource): void {
+    this.#sources.delete(source)
+    if (this.#sources.size === 0) this.stop()
+  }
+
+  streamCompleted(): void {
+    this.#hasStreamed = true
+    this.#confirm()
+  }
+
+  streamHung(): void {
+    this.#streamFailedAt = this.#clock.elapsed()
+  }
+
+  /** Probes until an event arrives. The state is `buffered` from the deadline until then. */
+  verify(): void {
+    if (this.#probe !== null || this.#sources.size === 0) return
+    const source = [...this.#sources].find(({ canProbe }) => canProbe)
+    const isRecheck = this.state.get() === 'direct'
+    if (isRecheck && source === undefined) return
+    this.#deadline ??= this.#clock.after(isRecheck ? recheckDeadlineMs : firstDeadlineMs, () => {
+      this.#hasStreamed = false
+      this.state.set('buffered')
+    })
+    if (source !== undefined) void this.#run(source)
+  }
+
+  async #run(source: ProbeSource): Promise<void> {
+    // Take turns, in case one collection cannot be watched.
+    this.#sources.delete(source)
+    this.#sources.add(source)
+    const probe = new AbortController()
+    this.#probe = probe
+    this.#scheduleProbe(probeTimeoutMs)
+    const isDirect = await source.probe(probe.signal)
+    if (probe.signal.aborted) return
+    if (isDirect) this.#confirm()
+    // An error response is no reason to give up watches that have worked.
+    else if (this.state.get() === 'direct') this.stop()
+    else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failures++, probeTimeoutMs))
+  }
+
+  #scheduleProbe(delayMs: number): void {
+    this.#nextProbe?.cancel()
+    this.#nextProbe = this.#clock.after(delayMs, () => {
+      this.#probe?.abort()
+      this.#probe = null
+      this.verify()
+    })
+  }
+
+  #confirm(): void {
+    this.stop()
+    this.state.set('direct')
+  }
+
+  /** Abandons the running probe, for example because the server itself is unreachable. */
+  stop(): void {
+    this.#probe?.abort()
+    this.#deadline?.cancel()
+    this.#nextProbe?.cancel()
+    this.#probe = null
+    this.#deadline = null
+    this.#failures = 0
+  }
+}

@@ -1,0 +1,66 @@
+import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import { type Clock, Observable, observeState } from '#shared/async/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { HandlersOf, NamespaceList } from '#shared/ipc/index.ts'
+import { backgroundStores, ObjectWatchShare } from './objectStore.ts'
+import type { ObjectWatch, Watches } from './types.ts'
+
+const pods = { group: '', version: 'v1', resource: 'pods' }
+const target = {
+  resource: { group: '', version: 'v1', resource: 'namespaces' },
+  namespace: '',
+  labelSelector: '',
+  fieldSelector: '',
+}
+
+/** Serves the namespace names of a context and keeps them current. */
+export function namespaceHandlers(
+  contexts: OpenContexts,
+  watches: Watches,
+  clock: Clock,
+): Pick<HandlersOf<'resources'>, 'resources.namespaces'> {
+  return {
+    'resources.namespaces': ({ context }, notify) => {
+      const api = contexts.get(context)
+      const watch = new ObjectWatchShare(watches.share(api, target, backgroundStores), clock)
+      const list = new Observable<NamespaceList>({ names: [], complete: false })
+      let latest = 0
+      const update = async (): Promise<void> => {
+        const run = ++latest
+        const next = await readList(api, watch)
+        if (run === latest && JSON.stringify(next) !== JSON.stringify(list.get())) list.set(next)
+      }
+      watch.subscribe(() => void update())
+      void update()
+      const stopNamed = api.session.onNamedNamespaces(() => void update())
+      const state = observeState(list, notify)
+      return {
+        ...state,
+        close: () => {
+          stopNamed()
+          state.close()
+          watch.release()
+        },
+      }
+    },
+  }
+}
+
+async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceList> {
+  const phase = watch.phase.get()
+  if (phase.phase === 'denied') return { names: await usableNames(api), complete: false, error: phase.error }
+  const names = watch.isSynced ? [...watch.objects.values()].map(({ metadata }) => metadata.name).sort() : []
+  if (phase.phase === 'live' && phase.partial) return { names, complete: false, error: phase.partial }
+  return { names, complete: watch.isSynced, ...('error' in phase && { error: phase.error }) }
+}
+
+/** Namespaces from the kubeconfig, the settings and earlier use in which the user may list pods. */
+async function usableNames(api: ApiClient): Promise<readonly string[]> {
+  const candidates = [...api.session.namedNamespaces()].sort()
+  try {
+    return await api.allowedNamespaces('list', pods, candidates)
+  } catch (error) {
+    if (isAppError(error)) return candidates
+    throw error
+  }
+}

@@ -1,0 +1,168 @@
+import { budgetOf } from '#main/cluster/api/index.ts'
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
+import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+
+/** A watched or polled collection, as the pulse sees it. */
+export interface Pulsing {
+  /** When its watch last received data, by `Clock.elapsed`. */
+  readonly lastByteAt: number
+  readonly isWatching: boolean
+  /** No view shows the collection, so other watches are checked first. */
+  readonly isBackground: boolean
+  /** Sends one request to find out whether the watch has missed an event. `silent`: no response in time. */
+  check(timeoutMs: number): Promise<'alive' | 'silent'>
+  /** Called when this watch stops responding, or with `lostAt` when the whole server does. */
+  stalled(error: AppErrorBody, lostAt?: number): void
+}
+
+/** Together, these two keep the detection of a silent server under 12 seconds. */
+const maxSilenceMs = 8500
+const responseTimeoutMs = 3000
+/** Bookmarks arrive once a minute, so a watch that is silent for longer needs a check. */
+const overdueMs = 65_000
+const tickMs = 3000
+/** A timer that fires this late means that the process or the machine slept. */
+const sleepThresholdMs = 4000
+/** Spreads out the reconnects of contexts that wake together. */
+const wakeJitterMs = 800
+
+/**
+ * Detects a silent server, and a single silent watch, for one context. Any response or event shows
+ * that the server is up, so a heartbeat is sent only when there is no other traffic.
+ */
+export class Pulse {
+  readonly #session: ClusterSession
+  readonly #clock: Clock
+  readonly #random: () => number
+  readonly #streams = new Set<Pulsing>()
+  readonly #checkedAt = new WeakMap<Pulsing, number>()
+  #timer: Timer | null = null
+  #queuedCheck: Timer | null = null
+  #lastCheckAt = 0
+
+  constructor(session: ClusterSession, clock: Clock, random: () => number) {
+    this.#session = session
+    this.#clock = clock
+    this.#random = random
+  }
+
+  add(stream: Pulsing): void {
+    const isRunning = this.#streams.size > 0
+    this.#streams.add(stream)
+    if (isRunning) return
+    this.#lastCheckAt = this.#clock.elapsed()
+    this.#schedule()
+  }
+
+  remove(stream: Pulsing): void {
+    this.#streams.delete(stream)
+    if (this.#streams.size > 0) return
+    this.#timer?.cancel()
+    this.#queuedCheck?.cancel()
+    this.#queuedCheck = null
+  }
+
+  get #lastTrafficAt(): number {
+    return Math.max(this.#session.lastResponseAt, ...[...this.#streams].map(({ lastByteAt }) => lastByteAt))
+  }
+
+  get #untilHeartbeatMs(): number {
+    return Math.max(this.#lastTrafficAt, this.#lastCheckAt) + maxSilenceMs - this.#clock.elapsed()
+  }
+
+  #schedule(): void {
+    const clock = this.#clock
+    const delayMs = Math.max(0, Math.min(tickMs, this.#untilHeartbeatMs))
+    const [elapsed, date] = [clock.elapsed(), clock.now()]
+    this.#timer = clock.after(delayMs, () => {
+      // On some systems `elapsed` stops during sleep, so the date is compared too.
+      const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - date) - delayMs
+      if (lateMs > sleepThresholdMs) this.#wake()
+      else this.#tick()
+    })
+  }
+
+  #wake(): void {
+    this.#timer = this.#clock.after(this.#random() * wakeJitterMs, () => {
+      this.#lastCheckAt = this.#clock.elapsed()
+      this.#schedule()
+      this.#session.wake()
+    })
+  }
+
+  #tick(): void {
+    const budget = budgetOf(this.#session, this.#clock)
+    if (this.#untilHeartbeatMs <= 0) {
+      budget.spend(1)
+      void this.#check()
+    }
+    if ([...this.#streams].some(stream => this.#isOverdue(stream))) {
+      this.#queuedCheck ??= budget.after(0, 1, () => {
+        this.#queuedCheck = null
+        void this.#check()
+      })
+    }
+    this.#schedule()
+  }
+
+  async #check(): Promise<void> {
+    const sentAt = this.#clock.elapsed()
+    this.#lastCheckAt = sentAt
+    if (this.#session.state.get().phase !== 'ready') return
+    const stream = this.#nextToCheck()
+    if (stream !== undefined) this.#checkedAt.set(stream, sentAt)
+    const result = await (stream?.check(responseTimeoutMs) ?? this.#ping())
+    if (result === 'alive') return
+    const error: AppErrorBody = {
+      kind: 'unreachable',
+      message: `The API server has not responded for ${responseTimeoutMs / 1000} seconds.`,
+      context: this.#session.context,
+    }
+    if (this.#lastTrafficAt > sentAt) {
+      stream?.stalled(error)
+      return
+    }
+    // A quiet watch was up to date until the server's last response, however old its own last event is.
+    const lostAt = Math.round(this.#clock.now() - (this.#clock.elapsed() - this.#lastTrafficAt))
+    for (const each of this.#streams) each.stalled(error, lostAt)
+    this.#session.suspect(error, lostAt)
+  }
+
+  /** The heartbeat of a context that has no open watch. An error response counts as a response. */
+  async #ping(): Promise<'alive' | 'silent'> {
+    const timeout = new AbortController()
+    const timer = this.#clock.after(responseTimeoutMs, () => timeout.abort())
+    try {
+      const response = await this.#session.request({
+        method: 'GET',
+        path: '/version',
+        purpose: 'check that the API server responds',
+        whenThrottled: 'fail',
+        signal: timeout.signal,
+      })
+      await response.text()
+      return 'alive'
+    } catch (error) {
+      const isSilent = timeout.signal.aborted || (isAppError(error) && error.body.kind === 'unreachable')
+      return isSilent ? 'silent' : 'alive'
+    } finally {
+      timer.cancel()
+    }
+  }
+
+  #nextToCheck(): Pulsing | undefined {
+    const watching = [...this.#streams]
+      .filter(({ isWatching }) => isWatching)
+      .sort((a, b) => this.#verifiedAt(a) - this.#verifiedAt(b))
+    return watching.find(stream => !stream.isBackground || this.#isOverdue(stream)) ?? watching[0]
+  }
+
+  #isOverdue(stream: Pulsing): boolean {
+    return stream.isWatching && this.#clock.elapsed() - this.#verifiedAt(stream) > overdueMs
+  }
+
+  #verifiedAt(stream: Pulsing): number {
+    return Math.max(stream.lastByteAt, this.#checkedAt.get(stream) ?? Number.NEGATIVE_INFINITY)
+  }
+}

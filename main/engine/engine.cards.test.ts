@@ -1,0 +1,128 @@
+import { describe, expect, it } from 'vitest'
+import {
+  crashing,
+  deployment,
+  edges,
+  namespaceMap,
+  node,
+  object,
+  objectMap,
+  open,
+  podSpec,
+  reads,
+  running,
+  setUpEngine,
+} from '#test/support/snapshotMaps.ts'
+
+setUpEngine()
+
+const service = (name: string, app = name, spec = {}) =>
+  object(`Service/${name}`, { spec: { selector: { app }, ...spec } })
+const policy = (app: string) =>
+  object(`NetworkPolicy/${app}`, { spec: { podSelector: { matchLabels: { app } } } })
+const names = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
+  groups.flatMap(({ nodes }) => nodes.map(({ kind, title }) => `${kind}/${title}`))
+
+describe('workload cards', () => {
+  it('fold Pods, Services, configuration and policies until they are expanded or found', async () => {
+    const context = await open([
+      ...deployment('web', [running, running], { spec: reads('settings') }),
+      ...[service('front', 'web'), policy('web'), object('ConfigMap/settings')],
+      object('ReplicaSet/web-0', { owner: 'Deployment/web', spec: { replicas: 0 }, status: { replicas: 0 } }),
+      object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
+    ])
+    const map = await namespaceMap(context)
+    expect(names(map)).toEqual(['Deployment/web', 'Ingress/site'])
+    expect(edges(map)).toEqual(['Ingress/site routes to Deployment/web'])
+    const { id, card } = node(map, 'Deployment', 'web')!
+    expect(card).toMatchObject({ pods: 2, services: [{ name: 'front' }], folded: 7 })
+    expect(names(await namespaceMap(context, { expanded: [id] }))).toHaveLength(8)
+    expect(edges(await namespaceMap(context, { find: 'settings' }))).toContain(
+      'Deployment/web reads ConfigMap/settings',
+    )
+  })
+
+  it('show the cause of a problem, and do not link workloads through what they share', async () => {
+    const context = await open([
+      ...deployment('a', [running], { spec: reads('shared', 'lost') }),
+      ...deployment('b', [crashing], { spec: reads('shared') }),
+      object('ConfigMap/shared'),
+    ])
+    expect(edges(await namespaceMap(context))).toEqual([
+      'Deployment/a reads ConfigMap/lost (Not found)',
+      'Deployment/b owns Pod/b-1-0',
+    ])
+  })
+
+  it('show a NetworkPolicy once if it cuts off an Ingress', async () => {
+    const backend = { service: { name: 'web', port: { number: 80 } } }
+    const context = await open([
+      ...deployment('web', [running]),
+      ...[service('web', 'web', { ports: [{ port: 80 }] }), policy('web')],
+      object('Ingress/site', { spec: { defaultBackend: backend } }),
+    ])
+    expect(edges(await namespaceMap(context))).toEqual([
+      'Ingress/site blocked by NetworkPolicy/web',
+      'Ingress/site routes to Deployment/web',
+    ])
+  })
+
+  it('keep the TLS Secret of an Ingress, even if a workload reads it', async () => {
+    const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'tls' } }] }] })
+    const ingress = object('Ingress/site', { spec: { tls: [{ secretName: 'tls' }] } })
+    const context = await open([...deployment('web', [running], { spec }), object('Secret/tls'), ingress])
+    expect(edges(await namespaceMap(context))).toContain('Ingress/site uses TLS Secret Secret/tls')
+  })
+
+  it.each([
+    ['unknown', deployment('web', [running], { spec: reads('not-in-snapshot') })],
+    [
+      'progressing',
+      [
+        ...deployment('web', [running]),
+        { ...service('web', 'web', { type: 'LoadBalancer' }), status: { loadBalancer: {} } },
+      ],
+    ],
+  ])('are marked if a folded object is %s', async (state, items) => {
+    expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.below).toBe(state)
+  })
+
+  it.each([
+    [60, 1, 60],
+    [61, 61, 0],
+  ])('of %i components form %i groups', async (count, groups, cards) => {
+    const apps = Array.from({ length: count }, (_, index) => `app${index}`)
+    const map = await namespaceMap(
+      await open(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),
+    )
+    expect([map.groups.length, names(map).length, map.groups[0]?.omitted]).toEqual([groups, cards, 0])
+  })
+})
+
+it('marks the Service of a failing workload as affected, but not its NetworkPolicy', async () => {
+  const context = await open([...deployment('web', [crashing]), service('web'), policy('web')])
+  const map = await objectMap(context, 'Deployment/web')
+  expect(['Service', 'NetworkPolicy'].map(kind => node(map, kind, 'web')?.below)).toEqual(['degraded', null])
+})
+
+it('merges the instances of an application, names groups uniquely, and keeps links to the merged groups', async () => {
+  const instance = (name: string) => ({
+    labels: { 'app.kubernetes.io/instance': name, 'app.kubernetes.io/part-of': 'metrics' },
+  })
+  const context = await open([
+    ...['k8s', 'main'].flatMap(name => deployment(name, [running], instance(name))),
+    ...['web', 'db'].flatMap(name => deployment(name, [running])),
+    object('ConfigMap/a', { annotations: { 'meta.helm.sh/release-name': 'shop' } }),
+    object('Application/shop'),
+  ])
+  const titles = async (group: string) =>
+    (await namespaceMap(context, { group })).groups.map(({ title, count }) => `${title}: ${count}`).sort()
+  expect(await titles('')).toEqual([
+    'metrics: 6',
+    'shop (Argo CD): 1',
+    'shop (other objects): 6',
+    'shop (shop): 1',
+  ])
+  expect(await titles('Labels|shop|k8s')).toEqual(['metrics: 6'])
+  expect(await titles('Labels|shop|web')).toEqual(['web: 3'])
+})

@@ -1,0 +1,327 @@
+import { describe, expect, it } from 'vitest'
+import {
+  apiVersions,
+  clusterScoped,
+  crashing,
+  deployment,
+  edges,
+  engine,
+  hoursAgo,
+  namespaceMap,
+  node,
+  object,
+  objectMap,
+  open,
+  podSpec,
+  problems,
+  reads,
+  running,
+  setUpEngine,
+} from '#test/support/snapshotMaps.ts'
+
+setUpEngine()
+
+describe('the map of an object', () => {
+  const web = [
+    ...deployment('web', [running, running, crashing], { spec: reads('env', 'lost') }),
+    object('ConfigMap/env'),
+    object('Service/web', { spec: { selector: { app: 'web' } } }),
+    object('Service/external', { spec: {} }),
+    object('Ingress/web', { spec: { defaultBackend: { service: { name: 'web' } } } }),
+    object('HorizontalPodAutoscaler/web', {
+      spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
+    }),
+  ]
+
+  it('shows children, references and users, and keeps own health apart from the worst below', async () => {
+    const context = await open(web)
+    const watches = engine.watches.openCount
+    const map = await objectMap(context, 'Deployment/web')
+    expect(edges(map)).toEqual([
+      'Deployment/web owns ReplicaSet/web-1',
+      'Deployment/web reads ConfigMap/env',
+      'Deployment/web reads ConfigMap/lost (Not found)',
+      'HorizontalPodAutoscaler/web scales Deployment/web',
+      'Ingress/web routes to Service/web',
+      'ReplicaSet/web-1 owns 2 Pods',
+      'ReplicaSet/web-1 owns Pod/web-1-2',
+      'Service/web selects Deployment/web',
+    ])
+    expect(node(map, 'Deployment', 'web')).toMatchObject({
+      health: { state: 'progressing' },
+      below: 'degraded',
+      cause: { title: 'Container app of Deployment web keeps crashing' },
+    })
+    expect(engine.watches.openCount).toBe(watches)
+
+    const pod = edges(await objectMap(context, 'Pod/web-1-2'))
+    expect(pod).toContain('Deployment/web owns ReplicaSet/web-1')
+    expect(pod.filter(edge => edge.startsWith('ReplicaSet'))).toEqual(['ReplicaSet/web-1 owns Pod/web-1-2'])
+    expect(edges(await objectMap(context, 'ConfigMap/env'))).toEqual(['Deployment/web reads ConfigMap/env'])
+  })
+
+  it('does not call an object missing if its kind could not be read', async () => {
+    const map = await objectMap(
+      await open(deployment('web', [running], { spec: reads('env') })),
+      'Deployment/web',
+    )
+    expect(node(map, 'ConfigMap', 'env')).toMatchObject({ type: 'unknown', health: { state: 'unknown' } })
+    expect(node(map, 'Deployment', 'web')).toMatchObject({ cause: null, below: 'unknown' })
+  })
+
+  it('treats an owner with another UID as missing', async () => {
+    const orphan = object('Pod/x', { owner: 'ReplicaSet/web-1', spec: podSpec(), status: running })
+    const context = await open([orphan, object('ReplicaSet/web-1', { metadata: { uid: 'new' } })])
+    expect(edges(await objectMap(context, 'Pod/x'))).toEqual(['ReplicaSet/web-1 (Not found) owns Pod/x'])
+  })
+
+  it('follows a webhook to the Service in the named namespace', async () => {
+    const webhooks = [{ name: 'a.b.c', clientConfig: { service: { namespace: 'shop', name: 'web' } } }]
+    const twin = object('Service/web', { metadata: { namespace: 'other', uid: 'twin' } })
+    const context = await open([...web, twin, object('ValidatingWebhookConfiguration/guard', { webhooks })])
+    const map = await objectMap(context, 'ValidatingWebhookConfiguration/guard')
+    expect(node(map, 'Service', 'web')?.object?.namespace).toBe('shop')
+    expect(edges(map)).toContain('ReplicaSet/web-1 owns Pod/web-1-2')
+  })
+
+  it('follows a StatefulSet to its volumes, and a custom resource to whatever it owns', async () => {
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data-0' } }]
+    const context = await open([
+      object('Shop/s'),
+      object('StatefulSet/db', { owner: 'Shop/s' }),
+      object('Pod/db-0', { owner: 'StatefulSet/db', spec: podSpec({ volumes }), status: running }),
+      object('PersistentVolumeClaim/data-0', { spec: { volumeName: 'pv' }, status: { phase: 'Bound' } }),
+      object('PersistentVolume/pv', { spec: { storageClassName: 'fast' } }),
+      object('StorageClass/fast'),
+    ])
+    expect(edges(await objectMap(context, 'Shop/s'))).toEqual([
+      'PersistentVolume/pv uses class StorageClass/fast',
+      'PersistentVolumeClaim/data-0 bound to PersistentVolume/pv',
+      'Pod/db-0 mounts PersistentVolumeClaim/data-0',
+      'Shop/s owns StatefulSet/db',
+      'StatefulSet/db owns Pod/db-0',
+    ])
+  })
+
+  it('follows a policy to its bindings and their parameters', async () => {
+    const binding = (name: string, spec: object) =>
+      object(`ValidatingAdmissionPolicyBinding/${name}`, { spec })
+    const items = [
+      object('ValidatingAdmissionPolicy/limit', {
+        spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
+      }),
+      binding('named', { policyName: 'limit', paramRef: { name: 'five', namespace: 'shop' } }),
+      binding('anywhere', { policyName: 'limit', paramRef: { name: 'other' } }),
+      binding('unrelated', { policyName: 'other' }),
+    ]
+    expect(
+      edges(await objectMap(await open(items, ['ConfigMap']), 'ValidatingAdmissionPolicy/limit')),
+    ).toEqual([
+      'ValidatingAdmissionPolicyBinding/anywhere binds ValidatingAdmissionPolicy/limit',
+      'ValidatingAdmissionPolicyBinding/anywhere uses parameters ConfigMap/other',
+      'ValidatingAdmissionPolicyBinding/named binds ValidatingAdmissionPolicy/limit',
+      'ValidatingAdmissionPolicyBinding/named uses parameters ConfigMap/five (Not found)',
+    ])
+  })
+})
+
+describe('the map of a namespace', () => {
+  const helm = { 'meta.helm.sh/release-name': 'checkout', 'meta.helm.sh/release-namespace': 'shop' }
+  const tracked = (name: string) => ({
+    'argocd.argoproj.io/tracking-id': `search:apps/Deployment:shop/${name}`,
+  })
+  const flux = {
+    'kustomize.toolkit.fluxcd.io/name': 'blog',
+    'kustomize.toolkit.fluxcd.io/namespace': 'flux-system',
+  }
+  const items = [
+    ...deployment('api', [crashing, crashing, running], {
+      annotations: helm,
+      spec: reads('a', 'b', 'shared'),
+    }),
+    ...deployment('search', [running], { annotations: tracked('search'), spec: reads('shared') }),
+    ...deployment('copy', [running], { annotations: tracked('search') }),
+    ...deployment('blog', [running], { labels: flux }),
+    ...['a', 'b'].map(name => object(`ConfigMap/${name}`, { annotations: helm })),
+    object('ConfigMap/hook', { labels: { 'app.kubernetes.io/instance': 'checkout' } }),
+    object('ConfigMap/checkout-migrate', { annotations: { 'helm.sh/hook': 'pre-upgrade' } }),
+    object('ConfigMap/shared', { labels: { 'app.kubernetes.io/instance': 'common' } }),
+  ]
+
+  it('groups by release, GitOps object or label, and expands only what fails', async () => {
+    const map = await namespaceMap(await open(items), { expanded: ['apps/Deployment|shop/api'] })
+    expect(
+      map.groups.map(each => [each.title, each.application?.source, each.state, each.count, each.isExpanded]),
+    ).toEqual([
+      ['checkout', 'Helm release', 'degraded', 9, true],
+      ['blog', 'Flux Kustomization', 'healthy', 3, false],
+      ['common', 'Labels', null, 1, false],
+      ['search', 'Argo CD', 'healthy', 3, false],
+      ['shop (other objects)', undefined, 'healthy', 3, false],
+    ])
+    expect(edges(map)).toEqual([
+      'Deployment/api owns ReplicaSet/api-1',
+      'Deployment/api reads 2 ConfigMaps',
+      'Deployment/api reads ConfigMap/shared',
+      'ReplicaSet/api-1 owns 2 Pods',
+      'ReplicaSet/api-1 owns Pod/api-1-2',
+    ])
+  })
+
+  it('puts a Service, Ingress and autoscaler without labels into the group of their workload', async () => {
+    const context = await open([
+      ...deployment('web', [running], { annotations: helm }),
+      object('Service/front', { spec: { selector: { app: 'web' } } }),
+      object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
+      object('HorizontalPodAutoscaler/h', {
+        spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' } },
+      }),
+    ])
+    expect((await namespaceMap(context)).groups).toMatchObject([{ title: 'checkout', count: 6 }])
+  })
+
+  it('expands stacks, finds members and filters to problems', async () => {
+    const context = await open(items)
+    const stack = node(await namespaceMap(context), 'Pod', '2 Pods')!.id
+    expect(node(await namespaceMap(context, { expanded: [stack] }), 'Pod', 'api-1-0')?.stack).toBe(stack)
+    const found = await namespaceMap(context, { find: 'BLOG-1-0' })
+    expect(found.groups.map(({ title }) => title)).toEqual(['blog'])
+    expect(found.groups[0]?.nodes.filter(each => each.isMatch).map(each => each.title)).toEqual(['blog-1-0'])
+    const failing = await namespaceMap(context, { problemsOnly: true })
+    expect(edges(failing)).toEqual(['Deployment/api owns 2 Pods'])
+    expect((await namespaceMap(context, { groupBy: 'namespace' })).groups).toMatchObject([
+      { title: 'shop', count: 19 },
+    ])
+  })
+
+  it('reports an ownership cycle and draws the rest', async () => {
+    const failing = { status: { conditions: [{ type: 'Ready', status: 'False', reason: 'Failed' }] } }
+    const context = await open([
+      ...items,
+      object('Shop/a', { owner: 'Shop/b', ...failing }),
+      object('Shop/b', { owner: 'Shop/a', ...failing }),
+      object('Shop/self', { owner: 'Shop/self' }),
+    ])
+    for (const map of [await namespaceMap(context), await objectMap(context, 'Shop/a')]) {
+      expect(map.notices).toEqual([expect.stringContaining('form a cycle')])
+      expect(edges(map)).toEqual(expect.arrayContaining(['Shop/a owns Shop/b', 'Shop/b owns Shop/a']))
+    }
+    expect((await problems(context)).map(({ code }) => code).sort()).toEqual(['crash', 'status'])
+  })
+
+  it.each([
+    { spec: null, status: 'x' },
+    { spec: { selector: 3, template: [], volumes: {} }, webhooks: {} },
+    {
+      spec: { template: { spec: { containers: [null, 3], volumes: [[]] } } },
+      status: { conditions: [null], containerStatuses: [7] },
+    },
+  ])('draws malformed objects: %j', async odd => {
+    const kinds = [...Object.keys(apiVersions), 'Pod', 'Service'].filter(
+      kind => !clusterScoped.test(kind) && kind !== 'EndpointSlice',
+    )
+    const context = await open(kinds.map(kind => object(`${kind}/odd`, odd)))
+    expect((await namespaceMap(context, { find: 'odd' })).groups.flatMap(({ nodes }) => nodes)).toHaveLength(
+      kinds.length,
+    )
+  })
+})
+
+describe('problems', () => {
+  it('ignores failures that are history, and references that are optional or unused', async () => {
+    const job = (name: string, type: string, hours: number) =>
+      object(`Job/${name}`, {
+        owner: 'CronJob/report',
+        metadata: { creationTimestamp: hoursAgo(hours) },
+        spec: { template: { metadata: { labels: {} }, spec: podSpec() } },
+        status: { conditions: [{ type, status: 'True' }] },
+      })
+    const failed = {
+      phase: 'Failed',
+      containerStatuses: [{ name: 'app', state: { terminated: { exitCode: 1 } } }],
+    }
+    const optional = podSpec({
+      containers: [{ name: 'app', volumeMounts: [{ name: 'a' }] }],
+      volumes: [{ name: 'a', configMap: { name: 'extra', optional: true } }],
+    })
+    const history = [
+      ...deployment('web', [running], { spec: optional }),
+      ...deployment('off', [], { spec: reads('lost') }),
+      object('Pod/evicted', {
+        owner: 'ReplicaSet/web-1',
+        spec: podSpec(),
+        status: { phase: 'Failed', reason: 'Evicted' },
+      }),
+      object('Service/off', { spec: { selector: { app: 'off' } } }),
+      object('CronJob/report'),
+      job('old', 'Failed', 3),
+      object('Pod/old-x', { owner: 'Job/old', spec: podSpec(), status: failed }),
+    ]
+    expect(await problems(await open([...history, job('new', 'Complete', 2)], ['ConfigMap']))).toEqual([])
+    expect(await problems(await open(history, ['ConfigMap']))).toMatchObject([
+      { code: 'crash', affected: [{ name: 'report' }] },
+    ])
+  })
+
+  it('lists a workload without a status as unknown', async () => {
+    const context = await open([object('Deployment/draft', { spec: { replicas: 1 } })])
+    expect(await problems(context)).toMatchObject([{ state: 'unknown', responsible: { name: 'draft' } }])
+  })
+
+  it('blames a failed node once, and an Argo CD Application on its workload', async () => {
+    const conditions = [{ type: 'Ready', status: 'False', lastTransitionTime: hoursAgo(1) }]
+    const onNode = { spec: podSpec({ nodeName: 'n1' }) }
+    const lost = { ...running, conditions }
+    const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
+    const context = await open([
+      ...deployment('a', [lost, lost], onNode),
+      ...deployment('b', [lost], onNode),
+      object('Node/n1', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
+      object('Application/a', {
+        spec: { destination: { name: 'in-cluster' } },
+        status: { health: { status: 'Degraded' }, resources },
+      }),
+    ])
+    expect(await problems(context)).toMatchObject([
+      { code: 'node', responsible: { name: 'n1' }, podCount: 3, affectedCount: 4 },
+    ])
+  })
+
+  it('lists the sync error of an Argo CD Application apart from its failing workload', async () => {
+    const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
+    const conditions = [{ type: 'ComparisonError', message: 'authentication required' }]
+    const context = await open([
+      ...deployment('a', [crashing]),
+      object('Application/a', {
+        spec: { destination: { name: 'in-cluster' } },
+        status: { conditions, resources },
+      }),
+    ])
+    expect(await problems(context)).toMatchObject([{ code: 'crash' }, { detail: 'authentication required' }])
+  })
+
+  it('lists the missing Secret of a running workload', async () => {
+    const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'lost' } }] }] })
+    const context = await open(deployment('a', [running], { spec }), ['Secret'])
+    expect(await problems(context)).toMatchObject([{ title: 'Secret lost not found' }])
+  })
+
+  it('does not count a finished Pod as the backend of a Service', async () => {
+    const context = await open([
+      object('Service/api', { spec: { selector: { app: 'api' } } }),
+      object('Pod/migration', { labels: { app: 'api' }, spec: podSpec(), status: { phase: 'Succeeded' } }),
+    ])
+    expect(await problems(context)).toMatchObject([{ code: 'selector' }])
+  })
+
+  it('does not blame a quota that has been deleted', async () => {
+    const conditions = [
+      { type: 'ReplicaFailure', status: 'True', message: 'exceeded quota: old, requested: pods=1' },
+    ]
+    const context = await open(
+      [object('ReplicaSet/a', { spec: { replicas: 1 }, status: { conditions } })],
+      ['ResourceQuota'],
+    )
+    expect(await problems(context)).toMatchObject([{ code: 'retry', responsible: { name: 'a' } }])
+  })
+})

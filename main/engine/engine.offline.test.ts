@@ -1,0 +1,104 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { at, textAt } from '#shared/kube/index.ts'
+import { type CaseRequest, readCases } from '#test/admission/case.ts'
+import { sentObject } from '#test/admission/sending.ts'
+import { createEngine, type Engine } from './engine.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'offline-'))
+const snapshot = join(home, 'cluster.json')
+const { signal } = new AbortController()
+const start = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
+/** The core cases that depend only on API objects. Their expectations were recorded on a real API server. */
+const variants = readCases('core')
+  // W27 calls an unreachable webhook.
+  .filter(each => each.class === 'R' && each.id !== 'W27')
+  .flatMap(({ id, variants: all }) => all.map(variant => ({ ...variant, title: `${id} ${variant.id}` })))
+let engine: Engine
+let api: ApiClient
+
+beforeAll(async () => {
+  const items = variants.flatMap(({ setup }) => setup)
+  writeFileSync(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  engine = await start()
+  const context = await engine.dumps.add([snapshot], { isRemembered: true })
+  engine.dumps.setComplete(context, true)
+  api = await engine.contexts.open(context)
+  await vi.waitUntil(() => api.discovery.get().readAt > 0, { timeout: 60_000 })
+}, 90_000)
+afterAll(async () => {
+  await engine.close()
+  rmSync(home, { recursive: true, force: true })
+})
+
+const operations: Partial<Record<CaseRequest['operation'], TraceQuestion['operation']>> = {
+  create: 'CREATE',
+  update: 'UPDATE',
+  patch: 'UPDATE',
+  apply: 'UPDATE',
+  delete: 'DELETE',
+}
+
+function questionOf(
+  request: CaseRequest,
+  operation: TraceQuestion['operation'],
+  stored: unknown,
+): TraceQuestion {
+  const { group, version, resource, subresource = '', namespace = '', name = '', as } = request
+  const object = sentObject(request, stored)
+  return {
+    ...{ operation, resource: { group, version, resource }, subresource, namespace, name },
+    ...(request.operation === 'patch' || request.operation === 'apply' ? { isPatch: true } : {}),
+    ...(operation === 'CREATE' || stored === null ? {} : { old: JSON.stringify(stored) }),
+    object: object === null ? { type: 'stored' } : { type: 'text', text: JSON.stringify(object) },
+    user: as === undefined ? null : { username: as.user, groups: [...(as.groups ?? [])] },
+    assumeWebhooks: 'unknown',
+  }
+}
+
+it.each(variants)(
+  '$title has the same verdicts offline as on the API server',
+  async ({ setup, requests }) => {
+    const batch = engine.traces.batch(api, { signal })
+    const written: unknown[] = [...setup]
+    try {
+      for (const request of requests) {
+        for (const object of request.before ?? []) batch.add(object)
+        const operation = operations[request.operation]
+        if (operation === undefined) continue
+        const kind = api.find(request)?.kind
+        const stored = written.findLast(
+          each =>
+            at(each, 'kind') === kind &&
+            textAt(each, 'metadata', 'name') === request.name &&
+            textAt(each, 'metadata', 'namespace') === (request.namespace ?? ''),
+        )
+        const { trace } = await batch.trace(questionOf(request, operation, stored ?? null))
+        const isDenied = request.expect.outcome === 'rejected' || request.expect.outcome === 'dropped'
+        const detail = `${request.id}: ${trace.status?.message ?? trace.steps.find(step => step.outcome === 'unknown')?.reason}`
+        expect.soft(trace.verdict, detail).toBe(isDenied ? 'denied' : 'allowed')
+        if (isDenied || request.dryRun) continue
+        batch.accept()
+        written.push(trace.objects.at(-1))
+      }
+    } finally {
+      batch.close()
+    }
+  },
+)
+
+it('remembers the assumption, and lets a command override it without changing the settings', async () => {
+  const other = await start()
+  try {
+    expect(other.dumps.isComplete(api.context)).toBe(true)
+    other.dumps.setComplete(api.context, false, { isRemembered: false })
+    expect(other.dumps.isComplete(api.context)).toBe(false)
+    expect(other.settings.get().snapshots).toMatchObject([{ assumeComplete: true }])
+  } finally {
+    await other.close()
+  }
+})

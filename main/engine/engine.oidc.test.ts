@@ -1,0 +1,169 @@
+import { once } from 'node:events'
+import fs from 'node:fs'
+import http from 'node:http'
+import net from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import {
+  Authority,
+  idToken,
+  json,
+  reading,
+  singleContext,
+  stateWhen,
+  TestIssuer,
+  TestServer,
+} from '#test/support/session/index.ts'
+import { createEngine } from './engine.ts'
+
+const ca = new Authority()
+const pair = ca.issue('IP:127.0.0.1,DNS:issuer.test')
+let home: string
+let file: string
+let issuer: TestIssuer
+let server: TestServer
+
+beforeEach(async () => {
+  home = fs.mkdtempSync(join(tmpdir(), 'oidc-'))
+  // Runs after the engines close, because Windows cannot delete a folder with an open log file.
+  onTestFinished(() => fs.rmSync(home, { recursive: true }))
+  file = join(home, 'kubeconfig')
+  issuer = await new TestIssuer(pair).listen()
+  server = await new TestServer(pair).listen()
+  write()
+})
+afterEach(async () => {
+  await Promise.all([issuer.close(), server.close()])
+})
+
+function write(overrides: Record<string, string> = {}): void {
+  const cluster = {
+    server: `https://127.0.0.1:${server.port}`,
+    'certificate-authority-data': btoa(ca.pair.cert),
+  }
+  fs.writeFileSync(file, singleContext(cluster, issuer.user(ca.pair.cert, overrides)))
+}
+
+async function connect(shellEnv: Record<string, string> = {}) {
+  const engine = await createEngine({
+    host: 'serve',
+    version: '0',
+    env: { HOME: home },
+    shellEnv: { KUBECONFIG: file, ...shellEnv },
+  })
+  onTestFinished(() => engine.close())
+  const { session } = await engine.contexts.open(engine.kubeconfig.list.get().contexts[0]!.id)
+  return { engine, session, state: await stateWhen(session) }
+}
+
+const lastToken = () => server.seen.at(-1)?.headers.authorization?.replace('Bearer ', '')
+function reject(token: string): void {
+  server.answer = ({ headers }, response) =>
+    headers.authorization === `Bearer ${token}` && json(response, 401, {})
+}
+
+test('a valid ID token is used without contacting the issuer or writing the file', async () => {
+  write({ 'id-token': idToken(3600) })
+  const { mtimeMs } = fs.statSync(file)
+  expect((await connect()).state.phase).toBe('ready')
+  expect([issuer.connections, fs.statSync(file).mtimeMs]).toEqual([0, mtimeMs])
+})
+
+test('concurrent clients spend the refresh token once', async () => {
+  const clients = await Promise.all([connect(), connect(), connect()])
+  expect(clients.map(({ state }) => state.phase)).toEqual(['ready', 'ready', 'ready'])
+  expect([issuer.refreshes, lastToken()]).toEqual([1, issuer.idToken])
+})
+
+test('a refresh does not reconnect, but a sign-in as someone else does', async () => {
+  const { engine, session } = await connect()
+  reject(issuer.idToken)
+  await session.request(reading('/version'))
+  await engine.kubeconfig.reload()
+  await session.request(reading('/version'))
+  expect(issuer.refreshes).toBe(2)
+  expect(engine.contexts.sessions.get()[0]?.entryChange).toBeUndefined()
+  const other = idToken(3600, 'joe')
+  write({ 'id-token': other })
+  await engine.kubeconfig.reload()
+  await expect.poll(lastToken).toBe(other)
+})
+
+test('uses tokens that kubectl refreshed in the meantime', async () => {
+  const { session } = await connect()
+  const fresh = idToken(3600)
+  reject(issuer.idToken)
+  write({ 'id-token': fresh, 'refresh-token': 'from-kubectl' })
+  await session.request(reading('/version'))
+  expect([issuer.refreshes, lastToken()]).toEqual([1, fresh])
+})
+
+test.each([
+  ['spent', 'already used'],
+  ['', 'is missing'],
+])('reports the refresh token "%s" and recovers after a new sign-in', async (token, message) => {
+  write({ 'refresh-token': token })
+  const { session, state } = await connect()
+  expect(state.reason).toMatchObject({ kind: 'loginNeeded', message: expect.stringContaining(message) })
+  write()
+  await stateWhen(session, ({ phase }) => phase === 'ready')
+})
+
+test('saves on retry when the file became read-only during the refresh', async () => {
+  issuer.onRefresh = () => fs.chmodSync(file, 0o400)
+  const { engine, session, state } = await connect()
+  expect(state.reason?.message).toContain('Cannot save the refreshed OIDC tokens')
+  fs.chmodSync(file, 0o600)
+  engine.contexts.retry(session.context)
+  expect((await stateWhen(session)).phase).toBe('ready')
+  expect(fs.readFileSync(file, 'utf8')).toContain('refresh-token: refresh-1')
+})
+
+test('saves pending tokens after the context is reopened', async () => {
+  issuer.onRefresh = () => fs.chmodSync(file, 0o400)
+  const { engine, session } = await connect()
+  engine.contexts.close(session.context)
+  fs.chmodSync(file, 0o600)
+  const reopened = await engine.contexts.open(session.context)
+  expect([(await stateWhen(reopened.session)).phase, issuer.refreshes]).toEqual(['ready', 1])
+})
+
+test('recovers from an issuer outage without a new sign-in', async () => {
+  const { answer } = issuer
+  issuer.answer = (_seen, response) => json(response, 503, {})
+  const { session, state } = await connect()
+  expect(state.phase).toBe('unreachable')
+  issuer.answer = answer
+  await stateWhen(session, ({ phase }) => phase === 'ready')
+})
+
+test('sends nothing to an issuer with an untrusted certificate', async () => {
+  write({ 'idp-certificate-authority-data': '' })
+  expect((await connect()).state.reason?.message).toMatch(/Cannot refresh the ID token.*certificate/)
+  expect(issuer.seen).toEqual([])
+})
+
+test('the refresh token does not follow a redirect to another origin', async () => {
+  const { answer } = issuer
+  issuer.answer = (seen, response) =>
+    seen.method === 'GET'
+      ? answer(seen, response)
+      : json(response, 307, {}, { location: `https://127.0.0.1:${server.port}/token` })
+  expect((await connect()).state.reason?.message).toContain('status 307')
+  expect(server.connections).toBe(0)
+})
+
+test("reaches the issuer through the login shell's HTTPS_PROXY, without moving the settings folder", async () => {
+  const proxy = http.createServer().on('connect', (_request, socket) => {
+    const upstream = net.connect(issuer.port, '127.0.0.1').on('error', () => socket.destroy())
+    socket.on('error', () => upstream.destroy()).write('HTTP/1.1 200 OK\r\n\r\n')
+    socket.pipe(upstream).pipe(socket)
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void proxy.close())
+  write({ 'idp-issuer-url': 'https://issuer.test' })
+  const HTTPS_PROXY = `127.0.0.1:${(proxy.address() as net.AddressInfo).port}`
+  expect((await connect({ HTTPS_PROXY, XDG_CONFIG_HOME: join(home, 'moved') })).state.phase).toBe('ready')
+  expect(fs.existsSync(join(home, 'moved'))).toBe(false)
+})

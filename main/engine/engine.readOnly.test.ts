@@ -1,0 +1,78 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { consentTo } from '#main/cluster/session/index.ts'
+import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
+import { settingsFolder } from '#main/platform/settings/folder.ts'
+import { TestServer } from '#test/support/session/index.ts'
+import { createEngine, type Engine } from './engine.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'read-only-'))
+const env = { HOME: home, USERPROFILE: home }
+const file = join(settingsFolder(env, process.platform), 'settings.json')
+const broken = '{\n  "protectedContexts": [],\n}\n'
+const { signal } = new AbortController()
+let engine: Engine
+let server: TestServer
+
+beforeAll(async () => {
+  server = await new TestServer().listen()
+  mkdirSync(settingsFolder(env, process.platform), { recursive: true })
+  mkdirSync(join(home, 'kube'))
+  symlinkSync(join(home, 'kube'), join(home, 'kk'), 'junction')
+  const cluster = { server: `https://127.0.0.1:${server.port}`, 'insecure-skip-tls-verify': true }
+  const contexts = [{ name: 'live-eu', context: { cluster: 'c' } }]
+  writeFileSync(join(home, 'kube/config'), JSON.stringify({ contexts, clusters: [{ name: 'c', cluster }] }))
+  engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig: join(home, 'kk/config') })
+})
+beforeEach(() => writeFileSync(file, '{}'))
+afterAll(async () => {
+  await engine.close()
+  await server.close()
+  rmSync(home, { recursive: true, force: true })
+})
+
+test('refuses a reviewed change once the settings break, and applies it after the repair', async () => {
+  const api = await engine.contexts.open(sampleEntry.id)
+  await expect.poll(() => api.discovery.get().readAt).toBeGreaterThan(0)
+  const plan = await engine.handlers['writes.plan'](
+    {
+      context: sampleEntry.id,
+      text: 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: guarded }\n',
+      ...{ draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [] },
+      method: { type: 'apply', manager: 'gatehouse', force: false },
+    },
+    signal,
+  )
+  const send = () => engine.handlers['writes.send']({ plan: plan.id, typed: '' }, signal)
+  writeFileSync(file, broken)
+  await expect(send()).rejects.toThrow('Repair the file')
+  for (const entry of engine.kubeconfig.list.get().contexts)
+    expect(entry).toMatchObject({ isProtected: true, writeBlock: expect.stringContaining(file) })
+  await engine.handlers['settings.change']({ theme: 'dark' }, signal)
+  expect(readFileSync(file, 'utf8')).toBe(broken)
+  const read = { method: 'GET', path: '/api/v1/namespaces/shop/configmaps/guarded', purpose: 'read' } as const
+  await expect(api.session.request(read)).rejects.toMatchObject({ body: { status: 404 } })
+  writeFileSync(file, '{}')
+  await send()
+  await expect.poll(async () => (await api.session.request(read)).status).toBe(200)
+})
+
+test.each([
+  ['the settings break', broken],
+  [
+    'another path is marked read-only',
+    JSON.stringify({ protectedIds: [`${join(home, 'kube/config')}#live-eu`] }),
+  ],
+])('the guard of an open session refuses a confirmed write once %s', async (_name, settings) => {
+  const { session } = await engine.contexts.open(`${join(home, 'kk/config')}#live-eu`)
+  expect(session.isProtected).toBe(false)
+  writeFileSync(file, settings)
+  const write = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const
+  await expect(session.request({ ...write, consent: consentTo(write, write.purpose) })).rejects.toMatchObject(
+    {
+      body: { reason: 'ProtectedContext' },
+    },
+  )
+})

@@ -1,0 +1,131 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import {
+  controllerLabels,
+  fromEdge,
+  ingress,
+  object,
+  pod,
+  policy,
+  routeObjects,
+} from '#test/support/routeObjects.ts'
+import { createEngine } from './engine.ts'
+
+let home: string
+let engine: Awaited<ReturnType<typeof createEngine>>
+
+beforeAll(async () => {
+  home = await mkdtemp(join(tmpdir(), 'engine-routes-'))
+  engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home } })
+})
+afterAll(async () => {
+  await engine.close()
+  await rm(home, { recursive: true, force: true })
+})
+
+/** The changes replace the objects with the same name. */
+async function problemsWith(changes: typeof routeObjects) {
+  const byId = new Map(
+    [...routeObjects, ...changes].map(each => [`${each.kind}/${each.metadata.name}`, each]),
+  )
+  const file = join(home, `${crypto.randomUUID()}.json`)
+  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...byId.values()] }))
+  const { signal } = new AbortController()
+  const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, signal)
+  await engine.contexts.open(context)
+  const state = engine.handlers['graph.problems']({ context, isBackground: false }, () => undefined)
+  const { problems } = await vi.waitUntil(() => [state.take()].find(each => each?.complete), {
+    timeout: 30_000,
+    interval: 10,
+  })
+  state.close()
+  await engine.handlers['contexts.close']({ context }, signal)
+  return problems.filter(({ code }) => code === 'networkPolicy')
+}
+
+const gatewayApi = 'gateway.networking.k8s.io/v1'
+const denyAll = policy({}, 'store/default-deny')
+const allow = (port: number | string, from: object[] = fromEdge) =>
+  policy({ ingress: [{ from, ports: [{ port }] }] })
+const neighborsOnly = allow(8080, [{ podSelector: {} }])
+const withIpBlock = (cidr: string, podIP: string) => [
+  allow(8080, [{ ipBlock: { cidr } }]),
+  { ...pod('edge/proxy', controllerLabels), status: { phase: 'Running', podIP } },
+]
+const cloudIngress = ingress('site', 'alb')
+const admin = (action: string) =>
+  object('policy.networking.k8s.io/v1alpha1', 'AdminNetworkPolicy/guard', {
+    priority: 1,
+    subject: { namespaces: {} },
+    ingress: [{ action, from: [{ namespaces: {} }] }],
+  })
+const route = (labels: object, weight = 1) => [
+  cloudIngress,
+  neighborsOnly,
+  pod('edge/proxy', labels),
+  object(gatewayApi, 'Gateway/edge/public', {}),
+  object(gatewayApi, 'HTTPRoute/edge/api', {
+    parentRefs: [{ name: 'public' }],
+    rules: [{ backendRefs: [{ namespace: 'store', name: 'web', port: 80, weight }] }],
+  }),
+]
+const gatewayLabels = { 'gateway.networking.k8s.io/gateway-name': 'public' }
+const envoyLabels = {
+  'gateway.envoyproxy.io/owning-gateway-name': 'public',
+  'gateway.envoyproxy.io/owning-gateway-namespace': 'edge',
+}
+
+it.concurrent.each([
+  [
+    'a rule for other Pods',
+    [denyAll, neighborsOnly],
+    /^NetworkPolicy web cuts off Ingress site.*edge.*ingress rules/,
+  ],
+  ['a rule for the Service port', [allow(80)], /TCP 8080/],
+  [
+    'a rule for the name of the Service port',
+    [allow('www'), ingress('site', 'nginx', { name: 'www' })],
+    /TCP 8080/,
+  ],
+  [
+    'the egress of the controller',
+    [policy({ policyTypes: ['Egress'] }, 'edge/out')],
+    /^NetworkPolicy out.*egress rules/,
+  ],
+  ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
+  ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],
+  ['an admin policy', [admin('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
+  ['a Gateway', route(gatewayLabels), /HTTPRoute api/],
+  ['Envoy Gateway', route(envoyLabels), /HTTPRoute api/],
+  ['two routes behind one policy', [denyAll, ingress('admin')], /Ingress admin/],
+])('reports one problem for %s', async (_, changes, text) => {
+  expect((await problemsWith(changes)).map(({ title, detail }) => `${title}. ${detail}`)).toEqual([
+    expect.stringMatching(text),
+  ])
+})
+
+it.concurrent.each([
+  ['a rule for the target port', [denyAll, allow(8080)]],
+  ['a rule for the named port', [allow('http')]],
+  ['a mesh tunnel', [allow(15_008)]],
+  ['a private ipBlock', withIpBlock('192.168.0.0/24', '10.1.0.7')],
+  ['an ipBlock and a public Pod address', withIpBlock('203.0.113.0/24', '198.51.100.7')],
+  ['an unknown controller and any allowed source', [cloudIngress, neighborsOnly]],
+  ['a controller on the host network', [denyAll, pod('edge/proxy', controllerLabels, { hostNetwork: true })]],
+  ['a backend on the host network', [denyAll, pod('store/web', { app: 'web' }, { hostNetwork: true })]],
+  ['one allowed controller of two', [neighborsOnly, pod('store/second', controllerLabels)]],
+  [
+    'one isolated Pod of two',
+    [policy({ podSelector: { matchLabels: { v: '2' } } }), pod('store/canary', { app: 'web', v: '2' })],
+  ],
+  ['an admin policy that allows', [denyAll, admin('Allow')]],
+  ['a Cilium policy', [denyAll, object('cilium.io/v2', 'CiliumNetworkPolicy/store/allow', {})]],
+  ['a Calico policy', [denyAll, object('crd.projectcalico.org/v1', 'GlobalNetworkPolicy/allow', {})]],
+  ['a malformed policy', [allow('8080')]],
+  ['a backend without weight', route(gatewayLabels, 0)],
+  ['a Gateway with unknown Pods', route({})],
+])('reports nothing for %s', async (_, changes) => {
+  expect(await problemsWith(changes)).toEqual([])
+})

@@ -1,0 +1,171 @@
+import { describe, expect, it } from 'vitest'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
+import { accessEffects } from './changes.ts'
+
+const ada = userSubject('ada')
+const grant = (verb: string, resource: string) =>
+  minimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
+const [role, binding] = grant('get', 'secrets')
+const canCreate = grant('create', 'rolebindings.rbac.authorization.k8s.io')
+const canBind = grant('bind', 'roles.rbac.authorization.k8s.io')
+const deleting = (others: readonly KubeObject[]) =>
+  accessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
+    .effects
+
+it('lists gained permissions by subject', () => {
+  expect(accessEffects([role], [{ before: null, after: binding }], null).effects).toMatchObject([
+    { id: 'permissionsGained', causes: [{ source: 'User ada', message: 'get secrets in namespace shop' }] },
+  ])
+})
+
+it('warns of a lockout only if the user could not restore the binding', () => {
+  expect(deleting([])[0]?.causes[0]?.message).toBe('You would have no permission to create it.')
+  expect(deleting(canCreate)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
+  expect(deleting([...canCreate, ...canBind]).map(({ id }) => id)).toEqual([
+    'ownPermissionsLost',
+    'permissionsLost',
+  ])
+})
+
+const rbac = (kind: string, name: string, rest: object, labels = {}): KubeObject => ({
+  apiVersion: 'rbac.authorization.k8s.io/v1',
+  kind,
+  metadata: { name, labels },
+  ...rest,
+})
+const bindingTo = (name: string, users: readonly string[]) =>
+  rbac('ClusterRoleBinding', name, {
+    roleRef: { kind: 'ClusterRole', name },
+    subjects: users.map(user => ({ kind: 'User', name: user })),
+  })
+const names = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`)
+
+it('lists the permissions lost with the last source of an aggregated role', () => {
+  const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
+  const source = rbac('ClusterRole', 'source', { rules }, { team: 'a' })
+  const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { team: 'a' } }] }
+  const stored = [source, rbac('ClusterRole', 'all', { rules, aggregationRule }), bindingTo('all', ['ada'])]
+  expect(accessEffects(stored, [{ before: source, after: null }], null).effects).toMatchObject([
+    { id: 'permissionsLost', causes: [{ source: 'User ada', message: 'get pods' }] },
+  ])
+})
+
+it('compares a binding with 5,000 subjects, of which one has the permissions already', () => {
+  const rules = names('r', 80).map(each => ({ apiGroups: [''], resources: [each], verbs: names('v', 8) }))
+  const stored = [...['a', 'b'].map(name => rbac('ClusterRole', name, { rules })), bindingTo('b', ['u7'])]
+  const { effects } = accessEffects(stored, [{ before: null, after: bindingTo('a', names('u', 5000)) }], null)
+  expect(effects).toMatchObject([{ id: 'permissionsGained', count: 4999, omittedCauses: 4949 }])
+})
+
+it('reports a gap for a role with too many permissions to compare', () => {
+  const [apiGroups, resources, verbs] = ['g', 'r', 'v'].map(prefix => names(prefix, 1000))
+  const huge = rbac('ClusterRole', 'huge', { rules: [{ apiGroups, resources, verbs }] })
+  expect(accessEffects([huge], [{ before: null, after: bindingTo('huge', ['ada']) }], null)).toEqual({
+    effects: [],
+    gaps: [expect.stringContaining('too many permissions')],
+  })
+})
+
+it('summarizes the edit of a role that is bound in many namespaces', () => {
+  const team = (verbs: readonly string[]) =>
+    rbac('ClusterRole', 'team', { rules: [{ apiGroups: [''], resources: ['secrets'], verbs }] })
+  const bindings = ['shop', ...names('team-', 10)].map(namespace => ({
+    ...bindingTo('team', ['ada', `owner-${namespace}`]),
+    kind: 'RoleBinding',
+    metadata: { name: 'team', namespace },
+  }))
+  const change = { before: team(['get', 'list']), after: team(['list']) }
+  const [lost, ...rest] = accessEffects([role, binding, ...bindings], [change], null).effects
+  expect([lost?.id, lost?.count, rest]).toEqual(['permissionsLost', 12, []])
+  const shown = names('get secrets in namespace team-', 8)
+  expect(lost?.causes.slice(0, 2)).toMatchObject([
+    { source: 'User ada', message: [...shown, 'and more in 2 other namespaces'].join('; ') },
+    { source: 'User owner-shop', message: 'get secrets in namespace shop' },
+  ])
+})
+
+describe('a binding whose role cannot be read', () => {
+  const admins = (subjects: readonly object[], name = 'admins'): KubeObject => ({
+    ...bindingTo('shop-admin', []),
+    kind: 'RoleBinding',
+    metadata: { name, namespace: 'shop' },
+    subjects,
+  })
+  const [own, bob] = [admins([ada]), userSubject('bob')]
+  const review = (
+    before: KubeObject,
+    after: KubeObject | null,
+    others: readonly KubeObject[] = [],
+    kinds = ['ClusterRole'],
+  ) => accessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), kinds).effects
+  const ids = (...args: Parameters<typeof review>) => review(...args).map(({ id }) => id)
+
+  it('lists who gains and loses the role, and warns of a lockout', () => {
+    const message = 'ClusterRole shop-admin in namespace shop'
+    expect(review(own, admins([bob]))).toMatchObject([
+      { id: 'possibleLockout', severity: 'danger' },
+      { id: 'rolesLost', causes: [{ source: 'User ada', message }] },
+      { id: 'rolesGained', causes: [{ source: 'User bob', message }] },
+    ])
+    expect(ids(admins([{ kind: 'Group', name: 'system:authenticated' }]), null)).toContain('possibleLockout')
+  })
+
+  it('does not warn if the user keeps the role or has all permissions', () => {
+    expect(ids(admins([ada, bob]), own)).toEqual(['rolesLost'])
+    expect(ids(own, null, [admins([ada], 'second')])).toEqual([])
+    expect(ids(own, null, grant('*', '*.*'))).toEqual(['rolesLost'])
+  })
+
+  it('reports nothing if the role is known not to exist', () => {
+    expect(ids(own, null, [], [])).toEqual([])
+  })
+
+  it('is not certain of a lockout while the user keeps such a role', () => {
+    expect(review(binding, null, [role, own])[0]?.headline).toMatch(/^May lock you out/)
+    expect(review(binding, null, [role])[0]?.headline).toMatch(/^Would lock you out/)
+  })
+})
+
+describe('escalation paths', () => {
+  const account = (name: string) => userSubject(`system:serviceaccount:${name}`)
+  const stored = [
+    ...minimalGrant(account('data:boss'), accessRequest('*', '*.*')),
+    ...minimalGrant(account('shop:hop'), accessRequest('create', 'serviceaccounts/token', 'data', 'boss')),
+  ]
+  const adding = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
+    accessEffects(
+      [...stored, ...others],
+      added.map(after => ({ before: null, after })),
+      null,
+    )
+  const jobs = grant('create', 'jobs.batch')
+
+  it('reports a new path with its steps', () => {
+    const message =
+      'Could run a Pod as ServiceAccount shop/hop, then request a token for ServiceAccount data/boss, which is a cluster administrator.'
+    expect(adding(jobs).effects).toMatchObject([
+      { id: 'escalation', severity: 'danger', causes: [{ source: 'User ada', message }] },
+      { id: 'permissionsGained' },
+    ])
+  })
+
+  it('reports the subjects that reach a new administrator', () => {
+    const added = minimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
+    const { effects } = adding(added, minimalGrant(ada, accessRequest('create', 'pods', 'ci')))
+    expect(effects[0]?.causes.map(({ source }) => source)).toEqual(['ServiceAccount ci/runner', 'User ada'])
+  })
+
+  it('does not report a harmless grant, or a subject that had a path already', () => {
+    for (const { effects } of [adding(grant('get', 'pods')), adding(jobs, grant('create', 'pods'))])
+      expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
+  })
+
+  it('searches bindings with more than 1,000 subjects', () => {
+    expect(adding(jobs, [bindingTo('many', names('u', 1000))])).toMatchObject({
+      effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
+      gaps: [],
+    })
+  })
+})

@@ -1,0 +1,188 @@
+/** Compares permissions before and after changes to roles and bindings. */
+
+import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { changedPermissions, missingFrom, TooManyPermissions } from '#shared/rbac/changes.ts'
+import { AccessModel, type Binding } from '#shared/rbac/model.ts'
+import { permissionsOf, scopedRules } from '#shared/rbac/permissions.ts'
+import type { Subject } from '#shared/rbac/request.ts'
+import { accessRequest, rbacLabel, requestText } from '#shared/rbac/subjects.ts'
+import { counted } from '#shared/text/index.ts'
+import { cause, effect, maxCauses } from './effects.ts'
+import { malformedMessages, rbacGroup } from './inputs.ts'
+import { escalationEffect } from './newPaths.ts'
+import { unknownRoleEffects } from './unknownRoles.ts'
+
+type Change = PlannedChanges['changes'][number]
+
+const maxResources = 8
+const maxNamespaces = 8
+
+const namespaceOf = ({ kind, metadata }: KubeObject): string =>
+  kind.startsWith('Cluster') ? '' : (metadata.namespace ?? '')
+const labelOf = (object: KubeObject): string =>
+  rbacLabel({ kind: object.kind, namespace: namespaceOf(object), name: object.metadata.name })
+
+/** @param unreadableKinds the kinds of which `stored` may lack objects */
+export function accessEffects(
+  stored: readonly KubeObject[],
+  changes: readonly Change[],
+  self: Subject | null,
+  unreadableKinds: readonly string[] = [],
+): { readonly effects: readonly ImpactEffect[]; readonly gaps: readonly string[] } {
+  const changed = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
+  const kept = stored.filter(object => !changed.has(labelOf(object)))
+  const objectsOf = (side: keyof Change) => [...kept, ...changes.flatMap(change => change[side] ?? [])]
+  const before = new AccessModel(objectsOf('before'), true)
+  // Aggregated rules disappear with their last source, so the stored copies must not count.
+  const aggregated = new Set(
+    before.bindings.flatMap(({ role, rules }) => (rules?.[0]?.aggregatedFrom ? rbacLabel(role) : [])),
+  )
+  const after = new AccessModel(
+    objectsOf('after').map(object =>
+      object.aggregationRule && aggregated.has(labelOf(object)) ? { ...object, rules: [] } : object,
+    ),
+    true,
+  )
+  const gaps = malformedMessages(after)
+  const hasUnknownRole = ({ role, rules }: Binding): boolean =>
+    rules === null &&
+    (unreadableKinds.includes(role.kind) ||
+      (role.kind === 'ClusterRole' && [before, after].some(model => model.absentDefaultRoles.has(role.name))))
+  const isAffected = (binding: Binding): boolean =>
+    hasUnknownRole(binding) && changed.has(rbacLabel(binding.ref))
+  const ofUnknownRoles = unknownRoleEffects(before, after, isAffected, self)
+  try {
+    const effects = effectsOf(before, after, changes, self, hasUnknownRole)
+    const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
+    const paths = hasGains ? [escalationEffect(before, after)] : []
+    return { effects: bySeverity([...ofUnknownRoles, ...effects, ...paths]), gaps }
+  } catch (error) {
+    if (!(error instanceof TooManyPermissions)) throw error
+    return {
+      effects: bySeverity(ofUnknownRoles),
+      gaps: [...gaps, 'The change affects too many permissions to compare.'],
+    }
+  }
+}
+
+/** Drops the empty effects, and puts the dangers first. */
+function bySeverity(effects: readonly ImpactEffect[]): readonly ImpactEffect[] {
+  return effects
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => Number(b.severity === 'danger') - Number(a.severity === 'danger'))
+}
+
+function effectsOf(
+  before: AccessModel,
+  after: AccessModel,
+  changes: readonly Change[],
+  self: Subject | null,
+  hasUnknownRole: (binding: Binding) => boolean,
+): readonly ImpactEffect[] {
+  const subjects = changedPermissions(before, after)
+  const [lost = [], gained = []] = (['lost', 'gained'] as const).map(side =>
+    subjects
+      .filter(each => each[side].length > 0)
+      // The causes past the limit are only counted.
+      .map((each, index) => cause(rbacLabel(each.subject), index < maxCauses ? summary(each[side]) : '')),
+  )
+  const own = self === null ? [] : missingFrom(after)(self, before.bindingsOf(self))
+  const sources = sourceLabels(own)
+  const blocked = changes.flatMap(change =>
+    self === null || own.length === 0 ? [] : undoProblem(change, after, self, sources),
+  )
+  const ownCause = own.length === 0 ? [] : [cause(`You (${self?.username}) would lose`, summary(own))]
+  // An unreadable role that the user keeps may allow undoing the change. Default bindings give users little.
+  const keepsUnknownRole =
+    self !== null &&
+    blocked.length > 0 &&
+    changes
+      .flatMap(change => change.before ?? change.after ?? [])
+      .some(object =>
+        after.bindingsOf(self, namespaceOf(object)).some(each => !each.isDefault && hasUnknownRole(each)),
+      )
+  const lockout = keepsUnknownRole
+    ? 'May lock you out: the roles that you can read would not let you undo this change'
+    : 'Would lock you out: you could not undo this change'
+  return [
+    blocked.length > 0
+      ? effect('lockout', 'danger', lockout, [...blocked, ...ownCause])
+      : effect('ownPermissionsLost', 'warning', 'Would revoke some of your own permissions', ownCause),
+    effect(
+      'permissionsLost',
+      'warning',
+      `Would revoke permissions from ${counted(lost.length, 'subject')}`,
+      lost,
+    ),
+    effect(
+      'permissionsGained',
+      'warning',
+      `Would grant permissions to ${counted(gained.length, 'subject')}`,
+      gained,
+    ),
+  ]
+}
+
+/** The bindings and roles that the permissions come from. */
+function sourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
+  const rules = [...new Set(bindings.map(({ rules }) => rules ?? []))].flat()
+  return new Set([
+    ...bindings.flatMap(({ ref, role }) => [rbacLabel(ref), rbacLabel(role)]),
+    ...rules.map(({ aggregatedFrom }) => `ClusterRole ${aggregatedFrom}`),
+  ])
+}
+
+/** Why the user could not revert a change afterward. */
+function undoProblem(
+  { before, after }: Change,
+  model: AccessModel,
+  self: Subject,
+  lostSources: ReadonlySet<string>,
+): ImpactCause | [] {
+  const object = before ?? after
+  if (object === null) return []
+  const label = labelOf(object)
+  const can = (verb: string, kind = object.kind, name = object.metadata.name): boolean =>
+    model.can(self, accessRequest(verb, `${kind.toLowerCase()}s.${rbacGroup}`, namespaceOf(object), name))
+  const verbs = before === null ? ['delete'] : after === null ? ['create'] : ['update', 'patch']
+  if (!verbs.some(verb => can(verb, object.kind, verb === 'create' ? '' : object.metadata.name)))
+    return cause(label, `You would have no permission to ${verbs[0]} it.`)
+  // The API server lets users grant only what they hold, unless they have `bind` or `escalate`.
+  const canGrant = object.kind.endsWith('Binding')
+    ? can('bind', textAt(object, 'roleRef', 'kind'), textAt(object, 'roleRef', 'name'))
+    : can('escalate')
+  return lostSources.has(label) && !canGrant
+    ? cause(
+        label,
+        'Restoring it would grant permissions that you no longer hold, which the API server forbids.',
+      )
+    : []
+}
+
+/** Such as `get, list secrets in namespace shop; create pods`. */
+function summary(bindings: readonly Binding[]): string {
+  const byNamespace = Map.groupBy(bindings, ({ ref }) => ref.namespace)
+  const namespaces = [...byNamespace.keys()].sort()
+  const permissions = namespaces.slice(0, maxNamespaces).flatMap(namespace => {
+    const distinct = new Map(byNamespace.get(namespace)?.map(each => [each.rules, each]))
+    return permissionsOf(scopedRules([...distinct.values()]))
+  })
+  const groups = [
+    ...Map.groupBy(permissions, each =>
+      requestText({ ...each, verb: '' }).replace(/^\*\.\*/, 'all resources'),
+    ),
+  ]
+  const shown = groups
+    .slice(0, maxResources)
+    .map(
+      ([target, group]) =>
+        `${group.map(({ verb }) => (verb === '*' ? 'all verbs on' : verb)).join(', ')} ${target}`,
+    )
+  const rest =
+    groups.length > maxResources ? [`and ${counted(groups.length - maxResources, 'more resource')}`] : []
+  const omitted = namespaces.length - maxNamespaces
+  const elsewhere = omitted > 0 ? [`and more in ${counted(omitted, 'other namespace')}`] : []
+  return [...shown, ...rest, ...elsewhere].join('; ')
+}

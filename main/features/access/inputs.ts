@@ -1,0 +1,82 @@
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import type { Sources } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import { LiveJob } from '#main/platform/workers/liveJob.ts'
+import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { Clock } from '#shared/async/index.ts'
+import {
+  type ContextId,
+  gapOf,
+  itemsOf,
+  type KubeObject,
+  type SourceNote,
+  strictNote,
+} from '#shared/kube/index.ts'
+import { AccessModel } from '#shared/rbac/model.ts'
+import { rbacLabel } from '#shared/rbac/subjects.ts'
+
+export interface AccessSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects' | 'share'>
+  readonly clock: Clock
+  /** Marks what a snapshot may lack. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+  readonly isDump: (context: ContextId) => boolean
+}
+
+export interface Rbac {
+  readonly notes: readonly SourceNote[]
+  /** The same array until an object changes. */
+  readonly objects: readonly KubeObject[]
+  readonly model: AccessModel
+  /** Roles and bindings that could not be fully evaluated. */
+  readonly gaps: readonly string[]
+}
+
+export const rbacGroup = 'rbac.authorization.k8s.io'
+export const rbacKinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding']
+
+export const accessWorker = <Job, Result>(): LiveJob<Job, Result> =>
+  new LiveJob({ url: workerUrl(import.meta.url, 'access-worker'), memoryMb: 1024, timeoutMs: 60_000 })
+
+export const isLoading = (notes: readonly SourceNote[]): boolean =>
+  notes.some(({ state }) => state === 'loading')
+
+export function malformedMessages({ malformed }: AccessModel): readonly string[] {
+  return malformed.map(({ ref, field }) => `${rbacLabel(ref)}: ${field} is malformed.`)
+}
+
+/** Reads roles and bindings, and rebuilds the model only when one of them has changed. */
+export class RbacReader {
+  #items: readonly KubeObject[] = []
+  #built: Omit<Rbac, 'notes' | 'gaps'> = { objects: [], model: new AccessModel([]) }
+
+  /** @param namespace the only namespace that matters. Empty for all, and `*` for none. */
+  read(sources: Sources, namespace = ''): Rbac {
+    const lists = rbacKinds.map(kind => {
+      const all = sources.readKind(rbacGroup, kind, { allowPartial: true })
+      if (gapOf(all) === null || kind.startsWith('Cluster') || namespace === '')
+        return { kind, known: all, isNeeded: true }
+      return namespace === '*'
+        ? { kind, known: all, isNeeded: false }
+        : { kind, known: sources.readKind(rbacGroup, kind, { namespace }), isNeeded: true }
+    })
+    const items = lists.flatMap(({ known }) => itemsOf(known))
+    if (items.length !== this.#items.length || items.some((item, index) => item !== this.#items[index])) {
+      const objects = lists.flatMap(({ kind, known }) => itemsOf(known).map(item => ({ ...item, kind })))
+      this.#items = items
+      this.#built = { objects, model: new AccessModel(objects) }
+    }
+    const notes = lists.flatMap(({ kind, known, isNeeded }) => (isNeeded ? strictNote(kind, known) : []))
+    const { model } = this.#built
+    const hasAllRoles = notes.some(({ kind, state }) => kind === 'ClusterRole' && state === 'live')
+    const absent = hasAllRoles ? [...model.absentDefaultRoles] : []
+    const gaps = [
+      ...malformedMessages(model),
+      ...absent.map(
+        name => `The default ClusterRole ${name} is bound but not included, so its rules are unknown.`,
+      ),
+    ]
+    return { notes, gaps, ...this.#built }
+  }
+}

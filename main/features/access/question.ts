@@ -1,0 +1,113 @@
+import type { Reviews } from '#main/cluster/api/index.ts'
+import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import type { Subject } from '#shared/rbac/request.ts'
+import { scopeOf, virtualResources } from '#shared/rbac/scope.ts'
+import {
+  type AccessRequest,
+  accessRequest,
+  identityOfSubject,
+  parseSubject,
+  questionOf,
+  type RbacSubject,
+} from '#shared/rbac/subjects.ts'
+import type { Rbac } from './inputs.ts'
+
+interface ScopedRequest {
+  readonly request: AccessRequest
+  readonly scope: ReturnType<typeof scopeOf>
+  /** True if the RoleBindings of every namespace count. */
+  readonly inAnyNamespace: boolean
+}
+
+/** What every answer is computed from. */
+export interface Question {
+  readonly query: AccessQuery
+  /** The request for the first verb. */
+  readonly request: AccessRequest
+  /** One for each verb. */
+  readonly requests: readonly ScopedRequest[]
+  readonly isUnknownResource: boolean
+  readonly rbac: Rbac
+  readonly reviews: Pick<Reviews, 'access' | 'ownRules'>
+  /** The current user. Null if unknown. */
+  readonly self: Subject | null
+}
+
+export const maxVerbs = 20
+
+/** The attributes that the API server would pass to its authorizers. */
+export function requestsOf(
+  query: AccessQuery,
+  resources: readonly ResourceInfo[],
+): Pick<Question, 'request' | 'requests' | 'isUnknownResource'> {
+  const isUrl = query.resource.startsWith('/')
+  const target = isUrl
+    ? { ...accessRequest('', ''), path: query.resource }
+    : accessRequest('', query.resource, query.namespace === '*' ? '' : query.namespace, query.name)
+  const info = resources.find(({ group, resource }) => group === target.group && resource === target.resource)
+  const verbs = [...new Set(query.verb.split(',').map(each => each.trim()))].filter(Boolean)
+  const requests = verbs.map((verb): ScopedRequest => {
+    const scope = isUrl ? 'cluster' : scopeOf({ ...target, verb }, info)
+    const fixed = scope === 'cluster' ? '' : scope === 'self' && target.name !== '' ? target.name : null
+    return {
+      request: { ...target, verb, namespace: fixed ?? target.namespace },
+      scope,
+      inAnyNamespace: fixed === null && query.namespace === '',
+    }
+  })
+  const isUnlisted = isUrl || target.group === '*' || ['*', ...virtualResources].includes(target.resource)
+  return {
+    request: requests[0]?.request ?? target,
+    requests,
+    isUnknownResource: info === undefined && !isUnlisted,
+  }
+}
+
+/** The current user. Undefined while loading, and null if unknown. */
+export function currentUser(reviews: Reviews): Subject | null | undefined {
+  const outcome = reviews.self()
+  if (outcome.state !== 'done') return outcome.state === 'pending' ? undefined : null
+  const { username, groups } = outcome.value
+  return username === '' ? null : { username, groups }
+}
+
+/** Only RBAC and the Node authorizer can list their rules, so an incomplete list reveals a webhook. */
+export function authorizerOf({ reviews }: Question): 'pending' | 'webhook' | 'rbac' {
+  const rules = reviews.ownRules('*')
+  if (rules.state === 'pending') return 'pending'
+  return rules.state === 'done' && !rules.value.isComplete ? 'webhook' : 'rbac'
+}
+
+export const webhookNote =
+  'The cluster also uses a webhook authorizer, such as cloud IAM. The access that it grants cannot be listed.'
+
+/** @param expected the answer of RBAC. The review is repeated when this changes. */
+export function reviewOf(
+  { reviews, self }: Question,
+  identity: Subject,
+  request: AccessRequest,
+  expected: boolean,
+): AccessReview {
+  const isOwn = identity === self
+  const outcome = reviews.access(questionOf(identity, request), isOwn, `${isOwn} ${expected}`)
+  if (outcome.state === 'failed') return outcome
+  if (outcome.state !== 'done') return { state: outcome.state, reason: '' }
+  const { decision, reason, error = '' } = outcome.value
+  return { state: decision === 'allow' ? 'allowed' : 'denied', reason: reason || error }
+}
+
+/** The subject of a question. Only the current user's groups are known; others get the implicit groups. */
+export function identityOf({ query, self }: Question): Subject | null {
+  if (query.subject === '') return self
+  const identity = identityOfSubject(parseSubject(query.subject))
+  return identity.username === self?.username ? self : identity
+}
+
+export const noSubject = 'Choose a subject. The current user is unknown in this context.'
+
+/** A default binding can be edited to name anyone, so only Kubernetes' own components are folded away. */
+export function isComponent({ kind, name, namespace }: RbacSubject): boolean {
+  if (kind === 'ServiceAccount') return namespace === 'kube-system' && name !== 'default'
+  return /^system:(?!anonymous$|(un)?authenticated$|serviceaccounts)/.test(name)
+}

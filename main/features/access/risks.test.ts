@@ -1,0 +1,66 @@
+import { expect, it, vi } from 'vitest'
+import type { FollowSetup, Sources } from '#main/cluster/live/index.ts'
+import type { Known } from '#shared/kube/index.ts'
+import { escalationPaths } from '#shared/rbac/escalation.ts'
+import { AccessModel } from '#shared/rbac/model.ts'
+import { minimalGrant } from '#shared/rbac/permissions.ts'
+import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
+import { RiskReader } from './risks.ts'
+import type { EscalationJob } from './worker.ts'
+
+const followed = vi.hoisted(() => ({ pods: [] as readonly object[] }))
+
+vi.mock('#main/cluster/live/index.ts', () => ({
+  factStores: () => null,
+  FollowedKind: class {
+    get facts() {
+      return followed.pods
+    }
+    look = () => undefined
+    source = () => ({ state: 'live', error: null })
+  },
+}))
+
+vi.mock('#main/platform/workers/jobWorker.ts', () => ({
+  JobWorker: class {
+    run = async (job: () => EscalationJob) => escalationPaths(new AccessModel(job().objects), job().uses)
+  },
+}))
+
+const setup = { api: { session: { state: { get: () => ({}) } } }, changed: vi.fn() } as unknown as FollowSetup
+
+const objects = [
+  ...minimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
+  ...minimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
+]
+const none = { state: 'known', items: [], staleSince: null } as const
+
+const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
+
+async function stepsOfAda(pods: Known, reader = new RiskReader(setup, true)) {
+  const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : none) } as Sources
+  reader.read(sources, rbac)
+  await new Promise(setImmediate)
+  const { answer } = reader.read(sources, rbac)
+  return answer?.paths.find(({ subject }) => subject.name === 'ada')?.steps
+}
+
+it('assumes a Pod if the snapshot may lack Pods', async () => {
+  expect(await stepsOfAda(none)).toBeUndefined()
+  expect(
+    await stepsOfAda({ ...none, partial: { kind: 'gone', message: 'Pods may be missing.' } }),
+  ).toMatchObject([{ rule: 'enter-pod', isAssumed: true }])
+})
+
+it('searches again only when a Pod of an account with a path changes', async () => {
+  const reader = new RiskReader(setup, false)
+  const stepsWith = (...accounts: readonly string[]) => {
+    followed.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
+    return stepsOfAda(none, reader)
+  }
+  expect(await stepsWith('web')).toBeUndefined()
+  const steps = await stepsWith('web', 'admin')
+  expect(steps).toMatchObject([{ rule: 'enter-pod', isAssumed: false }])
+  expect(await stepsWith('admin')).toBe(steps)
+  expect(await stepsWith()).toBeUndefined()
+})

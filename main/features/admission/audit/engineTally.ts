@@ -1,0 +1,71 @@
+import { parseApiVersion } from '#shared/kube/index.ts'
+import type { EngineAuditor } from '#shared/policy/audit/engines.ts'
+import { AuditTally } from '#shared/policy/audit/tally.ts'
+import type { AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { ObjectId } from './messages.ts'
+
+/** A reason can differ for every object. Past this count, the objects of a rule share its first reason. */
+const maxReasons = 500
+
+const keyOf = ({ group, kind, namespace, name }: ObjectId): string => [group, kind, namespace, name].join('/')
+
+/** Counts engine results. Unknown results are counted by rule, because a pattern policy has one for every object. */
+export class EngineTally {
+  readonly #tally = new AuditTally()
+  readonly #notEvaluated = new Map<string, Omit<NotEvaluated, 'objects'> & { objects: number }>()
+  /** Shares its entries with `#notEvaluated`. */
+  readonly #byObject = new Map<string, NotEvaluated[]>()
+  readonly #gaps = new Set<string>()
+  #policies: number | null = null
+
+  begin({ isInstalled, policyCount, gaps }: EngineAuditor): void {
+    this.#policies = isInstalled ? policyCount : null
+    this.#gaps.clear()
+    this.addGaps(gaps)
+  }
+
+  get findings(): readonly AuditFinding[] {
+    return this.#tally.findings
+  }
+
+  addGaps(gaps: readonly string[]): void {
+    for (const gap of gaps) if (this.#gaps.size < maxReasons) this.#gaps.add(gap)
+  }
+
+  add(findings: readonly AuditFinding[], objects: number, evaluations: number): void {
+    this.#tally.add(
+      findings.filter(({ effect }) => effect !== 'unknown'),
+      objects,
+      evaluations,
+    )
+    for (const { effect, change, object, field: _field, message: reason, engine = '', ...rule } of findings) {
+      if (effect !== 'unknown' || change === 'gone') continue
+      const ruleKey = JSON.stringify(rule)
+      const own = `${ruleKey} ${reason}`
+      const key = this.#notEvaluated.has(own) || this.#notEvaluated.size < maxReasons ? own : ruleKey
+      const known = this.#notEvaluated.get(key) ?? { ...rule, engine, reason, objects: 0 }
+      known.objects++
+      this.#notEvaluated.set(key, known)
+      const objectKey = keyOf({ ...object, group: parseApiVersion(object.apiVersion).group })
+      const rules = this.#byObject.get(objectKey) ?? []
+      rules.push(known)
+      this.#byObject.set(objectKey, rules)
+    }
+  }
+
+  notEvaluatedFor(object: ObjectId): readonly NotEvaluated[] {
+    return this.#byObject.get(keyOf(object)) ?? []
+  }
+
+  /** Null if the cluster has no policy engine. */
+  result(): EngineAudit | null {
+    if (this.#policies === null) return null
+    const { totals } = this.#tally
+    return {
+      policies: this.#policies,
+      totals,
+      notEvaluated: [...this.#notEvaluated.values()].map(each => ({ ...each })),
+      gaps: [...this.#gaps],
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import type { Opa } from '#main/platform/opa/opa.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
+import { Auditing } from './auditing.ts'
+import type { OpenAudits } from './openAudits.ts'
+
+export interface AuditSources extends SnapshotChecks {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects'>
+  readonly clock: Clock
+  readonly opa: Pick<Opa, 'evaluate'>
+  readonly audits: OpenAudits
+}
+
+export function auditHandlers({
+  contexts,
+  watches,
+  clock,
+  opa,
+  audits,
+  isDump,
+  sourcesFor,
+}: AuditSources): Pick<
+  HandlersOf<'admission'>,
+  'admission.audit' | 'admission.exportAudit' | 'admission.saveAudit'
+> {
+  const opened = (run: string): Auditing => {
+    const audit = audits.get(run)
+    if (audit === undefined)
+      throw new AppError({
+        kind: 'gone',
+        message: 'The audit results are no longer available. Run the audit again.',
+      })
+    return audit
+  }
+  return {
+    'admission.audit': (request, notify) => {
+      let isChanged = true
+      const onChange = (): void => {
+        isChanged = true
+        notify()
+        audits.changed()
+      }
+      const api = contexts.get(request.context)
+      const audit = new Auditing(
+        {
+          api,
+          watches,
+          clock,
+          opa,
+          isDump: isDump(request.context),
+          sourcesFor,
+          onChange,
+        },
+        request,
+      )
+      audits.add(audit, request)
+      return {
+        take() {
+          if (!isChanged) return undefined
+          isChanged = false
+          return audit.view()
+        },
+        update: () => audit.cancel(),
+        close() {
+          audits.delete(audit)
+          audit.close()
+        },
+      }
+    },
+    'admission.exportAudit': async ({ run, format }, signal) => opened(run).file(format, signal),
+    'admission.saveAudit': async ({ run, format, folder }, signal) => {
+      const { name, text } = await opened(run).file(format, signal)
+      return { path: await writeNewFile({ folder, name, content: text, what: 'The audit' }) }
+    },
+  }
+}

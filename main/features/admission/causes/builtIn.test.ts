@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { findDenials } from '#shared/admission/trace/denials.ts'
+import { rbacCause } from './builtIn.ts'
+
+const denied =
+  'is forbidden: User "ada" cannot get resource "secrets" in API group "" in the namespace "shop"'
+const named = `Error from server (Forbidden): secrets "db.key" ${denied}`
+
+it.each([
+  ['a named object', named, ['db.key']],
+  ['JSON', JSON.stringify({ message: named }), ['db.key']],
+  ['wrapped lines', named.replace(/.{7}/g, '$&\n'), ['db.key']],
+  ['a quoted file name', `error when reading "app.yaml": secrets ${denied}`, ['']],
+  ['two errors', `${named}\nsecrets ${denied}`, ['db.key', '']],
+])('reads the object name of a Forbidden error: %s', (_, text, names) => {
+  expect(findDenials(text).flatMap(denial => rbacCause(denial).targets)).toMatchObject(
+    names.map(name => ({
+      request: { subject: 'User:ada', verb: 'get', resource: 'secrets', namespace: 'shop', name },
+    })),
+  )
+})
+
+it.each([named, JSON.stringify({ message: named })])('keeps the spaces in a user name: %s', text => {
+  const denials = findDenials(text.replace('ada', 'Platform Operator'))
+  expect(denials.flatMap(denial => rbacCause(denial).targets)).toMatchObject([
+    { request: { subject: 'User:Platform Operator' } },
+  ])
+})
+
+it.each([
+  '',
+  '2026-01-01T10:00:0N.1234567Z ',
+  '> ',
+  '>',
+  'deploy-1  | ',
+  '[ERROR] ',
+  'ci.log:N:',
+  '#8 0.N ',
+  'deploy\tApply all\t10:00:N ',
+])('reads an error with the line prefix %j, wrapped at any width', prefix => {
+  const text =
+    'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:shop:default" cannot list resource "pods" in API group "" in the namespace "shop"'
+  const expected = findDenials(text).map(rbacCause)
+  for (let width = 20; width < 160; width++)
+    for (const pattern of [`.{1,${width}}`, `.{1,${width + 20}}(?: |$)`]) {
+      const lines = text.match(new RegExp(pattern, 'g')) ?? []
+      const log = lines.map((line, index) => prefix.replace('N', String(index + 8)) + line).join('\r\n')
+      for (const form of [log, `$ ./deploy.sh\n${log}\n$ `])
+        expect(findDenials(form).map(rbacCause), form).toEqual(expected)
+    }
+})

@@ -1,0 +1,144 @@
+/** Causes in RBAC and the built-in admission plugins. Most of their messages do not name the namespace. */
+
+import type { Sources } from '#main/cluster/live/index.ts'
+import type { Denial } from '#shared/admission/trace/denials.ts'
+import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
+import {
+  at,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  type ObjectRef,
+  quantityNumber,
+  textAt,
+} from '#shared/kube/index.ts'
+import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
+
+/** The whole denial without whitespace, because a wrapped line can split any word. */
+const compactOf = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
+
+const inNamespace = (subject: string, { namespace }: Denial): string =>
+  namespace === '' ? subject : `${subject} in namespace ${namespace}`
+
+function coreRef(resource: string, { metadata }: KubeObject): ObjectRef {
+  return {
+    resource: { group: '', version: 'v1', resource },
+    namespace: metadata.namespace ?? '',
+    name: metadata.name,
+  }
+}
+
+function isSameQuantity(stored: unknown, reported: string): boolean {
+  return stored !== undefined && quantityNumber(String(stored)) === quantityNumber(reported)
+}
+
+export function quotaCause(denial: Denial, sources: Sources): DenialCause {
+  const { name } = denial.who
+  const quotas = sources.readKind('', 'ResourceQuota', { namespace: denial.namespace, allowPartial: true })
+  const named = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
+  const reports = (quota: KubeObject, label: string, field: string): boolean => {
+    const [, resource = '', value = ''] =
+      new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactOf(denial)) ?? []
+    return isSameQuantity(at(quota, 'status', field, resource), value)
+  }
+  // Namespaces often have quotas of the same name. Usage changes quickly, so it only sets the order.
+  const sameLimit = named.filter(quota => reports(quota, 'limited', 'hard'))
+  const targets = (sameLimit.length > 0 ? sameLimit : named)
+    .toSorted((a, b) => Number(reports(b, 'used', 'used')) - Number(reports(a, 'used', 'used')))
+    .map(quota =>
+      objectTarget(
+        'ResourceQuota',
+        coreRef('resourcequotas', quota),
+        shortMessage(denial).replace(/^, ?/, ''),
+      ),
+    )
+  return lookupResult(inNamespace(`ResourceQuota ${name}`, denial), [quotas], targets)
+}
+
+const limitPattern =
+  /^(?:(min|max)imum(.+?)usage|maxlimittorequestratio)per(Container|Pod|PersistentVolumeClaim)is([\d.]*\d[A-Za-z]{0,2})/
+
+/** The message does not name the LimitRange, so it is found by the limit that the message reports. */
+export function limitRangeCause(denial: Denial, sources: Sources): DenialCause {
+  const ranges = sources.readKind('', 'LimitRange', { namespace: denial.namespace, allowPartial: true })
+  const [, field = 'maxLimitRequestRatio', resource, type = '', value = ''] =
+    limitPattern.exec(compactOf(denial)) ?? []
+  const hasLimit = (limit: unknown): boolean =>
+    textAt(limit, 'type') === type &&
+    (resource === undefined ? ['cpu', 'memory', 'ephemeral-storage'] : [resource]).some(name =>
+      isSameQuantity(at(limit, field, name), value),
+    )
+  const limit = [field, resource, value, 'per', type].filter(Boolean).join(' ')
+  const targets = itemsOf(ranges)
+    .filter(range => listAt(range, 'spec', 'limits').some(hasLimit))
+    .map(range => objectTarget('LimitRange', coreRef('limitranges', range), limit))
+  const subject = type === '' ? 'LimitRange' : `LimitRange with ${limit}`
+  return lookupResult(inNamespace(subject, denial), [ranges], targets)
+}
+
+export function podSecurityCause(denial: Denial, sources: Sources): DenialCause {
+  const [, quoted = '', rest = ''] = /^([^"]{0,64})" ?:? ?(.*)$/.exec(denial.message) ?? []
+  const level = quoted.replaceAll(' ', '')
+  const checks = [...rest.matchAll(/(?:^|, ?)([^(),]{1,64}\([^()]*\))/gy)].map(([, check = '']) => check)
+  const names = checks.map(check => check.slice(0, check.indexOf('(')).trim())
+  const detail = joinDetails(denial.isWarning ? 'Warning' : '', names.join(', '))
+  const resource = { group: '', version: 'v1', resource: 'namespaces' }
+  const target = (name: string): CauseTarget => ({
+    ...objectTarget('Namespace', { resource, namespace: '', name }, detail),
+    title: `Pod Security ${level} in namespace ${name}`,
+    violation: { level, checks },
+  })
+  const hasLevel = ({ metadata: { labels } }: KubeObject): boolean =>
+    // The API server also warns about workloads whose Pods the enforced level would deny.
+    (denial.isWarning ? ['warn', 'enforce'] : ['enforce']).some(mode => {
+      const key = `pod-security.kubernetes.io/${mode}`
+      return `${textAt(labels, key)}:${textAt(labels, `${key}-version`) || 'latest'}` === level
+    })
+  const namespaces = sources.readKind('', 'Namespace', { form: 'metadata' })
+  const subject = denial.namespace ? `Namespace ${denial.namespace}` : `Namespace with Pod Security ${level}`
+  // A user who cannot list namespaces can often still read their own.
+  if (namespaces.state === 'unreadable' && denial.namespace !== '')
+    return lookupResult(subject, [], [target(denial.namespace)])
+  const targets = itemsOf(namespaces)
+    .filter(each => (denial.namespace === '' ? hasLevel(each) : each.metadata.name === denial.namespace))
+    .map(({ metadata }) => target(metadata.name))
+  return lookupResult(subject, [namespaces], targets)
+}
+
+const forbiddenPattern =
+  /^User"([^"]*)"cannot(.+?)(?:resource|path)"([^"]*)"(?:inAPIgroup"([^"]*)")?(?:inthenamespace"([a-z\d-]{1,63})")?/
+
+export function rbacCause(denial: Denial): DenialCause {
+  const [, compactUser, verb = '', resource = '', group, namespace = ''] =
+    forbiddenPattern.exec(compactOf(denial)) ?? []
+  if (compactUser === undefined) return explained('RBAC denied the request, but the error is incomplete.')
+  const user = denial.user || compactUser
+  const what = group ? resource.replace(/^[^/]*/, plural => `${plural}.${group}`) : resource
+  const { name } = denial
+  const action = name === '' ? `${verb} ${what}` : `${verb} ${what} "${name}"`
+  const [, home = '', account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
+  const target: CauseTarget = {
+    type: 'access',
+    object: { kind: account ? 'ServiceAccount' : 'User', namespace: home, name: account ?? user, ref: null },
+    title: 'Forbidden by RBAC',
+    detail:
+      namespace === ''
+        ? `No ClusterRoleBinding allowed ${user} to ${action}.`
+        : `No RoleBinding or ClusterRoleBinding allowed ${user} to ${action} in namespace ${namespace}.`,
+    request: { subject: `User:${user}`, verb, resource: what, namespace: namespace || '*', name },
+  }
+  return { state: 'found', targets: [target], note: '' }
+}
+
+const pluginExplanations: Readonly<Record<string, string>> = {
+  ServiceAccount: 'The Pod’s ServiceAccount does not exist or cannot be used. Check serviceAccountName.',
+  Priority: 'The Pod’s PriorityClass does not exist or sets another priority. Check priorityClassName.',
+  RuntimeClass: 'The Pod’s RuntimeClass does not exist or conflicts with the Pod. Check runtimeClassName.',
+  NamespaceLifecycle: 'The namespace does not exist, is being deleted, or is protected from deletion.',
+}
+
+export function pluginCause({ who }: Denial): DenialCause {
+  return explained(pluginExplanations[who.kind] ?? `The ${who.kind} admission plugin denied the request.`)
+}
+
+const explained = (note: string): DenialCause => ({ state: 'found', targets: [], note })

@@ -1,0 +1,102 @@
+/** Causes in admission policies and webhooks. */
+
+import type { Sources } from '#main/cluster/live/index.ts'
+import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
+import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
+import { at, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
+import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
+
+const group = 'admissionregistration.k8s.io'
+const linked = (kind: string, name: string) => ({ kind, group, namespace: '', name, ref: null })
+
+export function policyCause(denial: Denial, sources: Sources): DenialCause {
+  const { kind, name, phase, binding = '' } = denial.who
+  const policies = sources.readKind(group, kind)
+  const policy = itemsOf(policies).find(({ metadata }) => metadata.name === name)
+  const subject = `${kind} ${name}`
+  if (policy === undefined) return lookupResult(subject, [policies], [])
+  const idOf = (object: string): string =>
+    object === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${object}`
+  const faultyPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
+  const rules = matchRules(policy, denial.message)
+  const titles = namesInWords(rules.map(({ title }) => title))
+  const isBindingFault = faultyPart === 'binding' && binding !== ''
+  const target: CauseTarget = {
+    type: 'policy',
+    object: isBindingFault ? linked(`${kind}Binding`, binding) : linked(kind, name),
+    title: isBindingFault ? `Binding ${binding}` : `Policy ${name}`,
+    detail: joinDetails(
+      denial.isWarning ? 'Warning' : '',
+      rules.length > 1 ? `Ambiguous: ${titles} can produce this message` : titles,
+      rules.length === 0 && faultyPart === undefined ? 'No current rule matches this message' : '',
+      isBindingFault ? `Policy ${name}` : binding && `Binding ${binding}`,
+      shortMessage(denial),
+    ),
+    selection: {
+      policy: isBindingFault ? '' : idOf(name),
+      binding: idOf(binding),
+      rules: rules.map(({ path }) => path),
+    },
+  }
+  return lookupResult(subject, [policies], [target])
+}
+
+function readWebhooks(sources: Sources) {
+  const phases = ['Mutating', 'Validating']
+  const lists = phases.map(phase => sources.readKind(group, `${phase}WebhookConfiguration`))
+  const webhooks = lists.flatMap((list, index) =>
+    itemsOf(list).flatMap(object =>
+      listAt(object, 'webhooks').map(each => ({
+        phase: phases[index] ?? '',
+        name: object.metadata.name,
+        webhook: textAt(each, 'name'),
+        timeout: Number(at(each, 'timeoutSeconds') ?? 10),
+      })),
+    ),
+  )
+  return { lists, webhooks }
+}
+
+function webhookTarget(
+  { phase, name, webhook }: Record<'phase' | 'name' | 'webhook', string>,
+  detail: string,
+): CauseTarget {
+  return {
+    type: 'webhook',
+    object: linked(`${phase}WebhookConfiguration`, name),
+    title: `Webhook ${webhook}`,
+    detail: joinDetails(`${phase}WebhookConfiguration ${name}`, detail),
+    selection: { webhook, configuration: `${phase.toLowerCase()}/${name}` },
+  }
+}
+
+const callAdvice: readonly (readonly [RegExp, string])[] = [
+  [/unknown authority/, 'caBundle lacks the CA that signed the webhook’s certificate'],
+  [/x509/, 'The webhook’s certificate is expired or has the wrong DNS name'],
+  [/deadline exceeded|Client\.Timeout/, 'The webhook did not respond within timeoutSeconds'],
+  [/connection refused/, 'Nothing listens on the webhook’s port'],
+]
+
+export function webhookCause(denial: Denial, sources: Sources): DenialCause {
+  const { lists, webhooks } = readWebhooks(sources)
+  const named = webhooks.filter(({ webhook }) => webhook === denial.who.webhook)
+  const [, advice = ''] =
+    callAdvice.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
+  const targets = named.map(each => webhookTarget(each, joinDetails(advice, shortMessage(denial))))
+  return lookupResult(`Webhook ${denial.who.webhook}`, lists, targets)
+}
+
+/** The API server ends a write after 34 s. Mutating webhooks run in sequence, so four default timeouts exceed that. */
+export function timeoutCause(sources: Sources): DenialCause {
+  const { lists, webhooks } = readWebhooks(sources)
+  const long = webhooks.filter(({ timeout }) => timeout > 10)
+  const mutating = webhooks.filter(({ phase }) => phase === 'Mutating')
+  const targets = (long.length > 0 || mutating.length < 4 ? long : mutating)
+    .sort((a, b) => b.timeout - a.timeout)
+    .map(each => webhookTarget(each, `Can delay a request by ${each.timeout} s`))
+  const cause = lookupResult('Webhook with a long timeout', lists, targets)
+  const note = 'A timeout does not name its cause. Trace the request to see which webhooks it calls.'
+  return cause.state === 'found' ? { ...cause, note } : cause
+}

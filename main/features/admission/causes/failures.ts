@@ -1,0 +1,81 @@
+/** Causes of errors that are not admission denials. */
+
+import type { Sources } from '#main/cluster/live/index.ts'
+import type { Denial } from '#shared/admission/trace/denials.ts'
+import type { CauseTarget, DenialCause, HelmRevision } from '#shared/ipc/index.ts'
+import { itemsOf, type Known } from '#shared/kube/index.ts'
+import { timeoutCause } from './dynamic.ts'
+import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
+
+/** Reads the latest revisions of Helm releases inside a `liveView`. */
+export interface RevisionReader {
+  readonly attach: (changed: () => void) => () => void
+  read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
+}
+type Revisions = { readonly lists: readonly Known[]; readonly revisions: readonly HelmRevision[] }
+
+const crds = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
+const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
+
+/** Null for an admission denial. */
+export function failureCause(denial: Denial, sources: Sources, releases: RevisionReader): DenialCause | null {
+  const { failure } = denial.who
+  const find = ({ group, kind }: typeof crds, wanted: string, detail: string): DenialCause => {
+    const list = sources.readKind(group, kind, { form: 'metadata' })
+    const resource = { group, version: 'v1', resource: `${kind.toLowerCase()}s` }
+    const targets = itemsOf(list)
+      .map(({ metadata }) => metadata.name)
+      .filter(name => name === wanted || name.replace(/^[^.]*/, '*') === wanted)
+      .map(name => objectTarget(kind, { resource, namespace: '', name }, detail))
+    return lookupResult(`${kind} ${wanted}`, [list], targets)
+  }
+  switch (failure?.type) {
+    case undefined:
+      return null
+    case 'conversion': {
+      const { group, kind } = failure
+      const info = sources.served.resources.find(each => each.group === group && each.kind === kind)
+      const detail = joinDetails('Conversion webhook failed', shortMessage(denial))
+      return find(crds, `${info?.resource ?? kind}.${group}`, detail)
+    }
+    case 'storedVersions': {
+      const detail = `Objects may still be stored as ${failure.version}. Migrate them and remove the version from status.storedVersions first.`
+      return find(crds, failure.crd, detail)
+    }
+    case 'discovery':
+      return find(apiServices, `${failure.version || '*'}.${failure.group}`, 'The API was unavailable.')
+    case 'timeout':
+      return timeoutCause(sources)
+    default:
+      return releaseCause(denial, sources, releases)
+  }
+}
+
+/** Most Helm errors do not name the release, so it is found by its status or content. */
+function releaseCause(
+  { who: { failure }, namespace, message }: Denial,
+  sources: Sources,
+  releases: RevisionReader,
+): DenialCause {
+  const api = failure?.type === 'helmRemovedApi' ? failure.api : ''
+  const wanted = failure?.type === 'helmPending' ? /^pending/ : /^(failed|uninstalling)/
+  const hasStatus = (status: string): boolean => api !== '' || wanted.test(status)
+  const { lists, revisions } = releases.read(sources, { namespace, hasStatus })
+  const text = message.replace(/[\s\\]/g, '')
+  const matches = ({ name, description, apis }: HelmRevision): boolean => {
+    if (failure?.type !== 'helmFailed') return api === '' || apis.includes(api)
+    const error = description.replace(/^\w+ "[^"]*" failed: |[\s\\]/g, '').slice(0, 200)
+    return text.startsWith(`"${name}"`) || (error !== '' && text.includes(error))
+  }
+  const targets = revisions.filter(matches).map(
+    ({ namespace, name, status, upgradeBlocker, description }): CauseTarget => ({
+      type: 'release',
+      title: `Helm release ${namespace}/${name}`,
+      detail: joinDetails(status, upgradeBlocker || description),
+      object: { kind: 'HelmRelease', group: '', namespace, name, ref: null },
+    }),
+  )
+  const loading = revisions.some(({ isLoaded }) => !isLoaded) ? [{ state: 'loading' } as const] : []
+  const unread = revisions.flatMap(({ error }) => (error ? [{ state: 'unreadable', error } as const] : []))
+  return lookupResult('Helm release with this error', [...lists, ...loading, ...unread], targets)
+}

@@ -1,0 +1,44 @@
+import type { Denial } from '#shared/admission/trace/denials.ts'
+import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
+import { gapOf, type Known, type ObjectRef } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
+
+const maxTargets = 20
+
+/**
+ * The result of a search for the cause in `lists`. An object is missing only if every list is complete.
+ * @param subject what was searched for, such as `ResourceQuota compute`
+ */
+export function lookupResult(
+  subject: string,
+  lists: readonly Known[],
+  targets: readonly CauseTarget[],
+): DenialCause {
+  if (lists.some(({ state }) => state === 'loading')) return { state: 'loading', targets: [], note: '' }
+  const gap = lists.map(gapOf).find(error => error !== null)
+  if (targets.length > 0) {
+    const note =
+      targets.length === 1 ? '' : `Ambiguous: the error fits ${targets.length} objects (${subject}).`
+    return { state: 'found', targets: targets.slice(0, maxTargets), note, ...(gap && { gap: gap.message }) }
+  }
+  if (gap) return { state: 'unknown', targets, note: `Could not look up ${subject}: ${gap.message}` }
+  if (lists.some(list => list.state === 'known' && list.staleSince !== null))
+    return { state: 'unknown', targets, note: `Could not look up ${subject}: the connection was lost.` }
+  return { state: 'missing', targets, note: `${subject} was not found in this context.` }
+}
+
+export function objectTarget(kind: string, ref: ObjectRef, detail: string): CauseTarget & { type: 'object' } {
+  const { namespace, name } = ref
+  const title = `${kind} ${namespace && `${namespace}/`}${name}`
+  return { type: 'object', title, detail, ref, object: { kind, namespace, name, ref } }
+}
+
+/** The start of a denial's message, without the next error's prefix. */
+export function shortMessage({ message }: Denial): string {
+  const [own = ''] = message.split(/ ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/)
+  return truncate(own, 240)
+}
+
+export function joinDetails(...parts: readonly string[]): string {
+  return parts.filter(part => part !== '').join(' · ')
+}

@@ -1,0 +1,141 @@
+/** Separates the findings that are failures now from risks, and states the effect of each. */
+import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
+import type { BindingEntry } from '#shared/admission/inventory/policyInventory.ts'
+import type { FailureReport } from '#shared/ipc/index.ts'
+import type { Failure } from '#shared/kinds/index.ts'
+import { itemsOf, textAt } from '#shared/kube/index.ts'
+import { objectOfPolicy, type Scene } from '#shared/policy/findings/scene.ts'
+import type { FindingsView } from '#shared/policy/findings/view.ts'
+import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
+import { doubtfulWebhooks, webhookFailures } from './webhookFailures.ts'
+
+/** With high severity, the API server cannot evaluate the policy. */
+const policyErrors =
+  /^(parameter-(missing|kind-not-served|invalid)|expression-(invalid|fails)|mutation-(atomic|panics-server|equivalent-version))$/
+const inactivePolicies = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
+const expiry = /-(expires|expired)$/
+
+export function admissionFailures(view: FindingsView, scene: Scene): FailureReport {
+  const webhooks = webhookFailures(view, scene)
+  const failures = [...webhooks.failures]
+  const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
+  const byObject = Map.groupBy(view.findings, keyOf)
+  let risks = 0
+  for (const finding of view.findings) {
+    const [object] = finding.objects
+    if (object === undefined || webhooks.covered.has(finding)) continue
+    const found = failuresOf(finding, object, byObject.get(keyOf(finding)) ?? [], scene)
+    failures.push(...found)
+    if (found.length === 0 && finding.severity !== 'info') risks++
+  }
+  const { sources, measures, trials, engineGaps = [] } = view
+  const needsMetrics =
+    !scene.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
+  return {
+    failures,
+    risks,
+    complete: view.loading === 0 && trials.done === trials.wanted,
+    unreadable: [
+      ...doubtfulWebhooks(scene),
+      ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
+      ...(view.loading > 0
+        ? []
+        : view.omitted > 0
+          ? ['There are too many findings to check them all.']
+          : engineGaps
+      ).map(message => ({
+        kind: 'Policies',
+        error: { kind: 'gone', message } as const,
+      })),
+      ...(needsMetrics && measures.state === 'unreadable'
+        ? [
+            {
+              kind: 'Webhook calls',
+              error: { ...measures.error, message: `Could not read /metrics: ${measures.error.message}` },
+            },
+          ]
+        : []),
+    ],
+    staleSince: sources.find(({ state }) => state === 'stale')?.since ?? null,
+  }
+}
+
+function failuresOf(
+  finding: Finding,
+  object: FindingObject,
+  related: readonly Finding[],
+  scene: Scene,
+): readonly Failure[] {
+  const { id, severity, evidence } = finding
+  const { kind, ref } = object
+  const base = failureOf(object, finding)
+  const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
+  if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
+    return [backendFailure(base, related, scene)]
+  // Several configurations often share one CA, which the evidence names.
+  if (expiry.test(id)) return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
+  if (inactivePolicies.test(id))
+    return [{ ...base, title: `${kind} ${ref.name} is not enforced`, effect: 'bypassed' }]
+  if (!policyErrors.test(id)) return []
+  const bindings = scene.policies.bindings.filter(entry => {
+    const own = kind.endsWith('Binding') ? entry.ref : scene.policyOf(entry)?.ref
+    return own?.name === ref.name && own.resource.resource === ref.resource.resource
+  })
+  return bindings.flatMap(entry => policyFailure(base, finding, entry, scene) ?? [])
+}
+
+function backendFailure(base: Failure, findings: readonly Finding[], { sources }: Scene): Failure {
+  const { kind, name } = base.responsible
+  const definition = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
+  const customKind = textAt(definition, 'spec', 'names', 'kind')
+  return {
+    ...base,
+    code: kind === 'APIService' ? 'apiService' : 'conversion',
+    title:
+      kind === 'APIService'
+        ? `API ${name.replace(/^(\w+)\.(.+)/, '$2/$1')} is unavailable`
+        : `${customKind} requests that need conversion are blocked`,
+    errorKey: `${kind}|${name}`,
+    dependency: serviceDependency(findings),
+    namespaces: null,
+  }
+}
+
+function policyFailure(
+  base: Failure,
+  { id, severity }: Finding,
+  entry: BindingEntry,
+  scene: Scene,
+): Failure | null {
+  const { binding, params, reach } = entry
+  const owner = scene.policyOf(entry)
+  if (owner === null || reach === null || !isReached(reach)) return null
+  const { policy } = owner
+  const isEnforcing = binding.flavour === 'mutating' || binding.validationActions.includes('Deny')
+  const isParameter = id.startsWith('parameter-')
+  const isBlocking =
+    severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
+  const missing = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
+  const lookup = missing?.lookup.name && !missing.lookup.perNamespace ? missing.lookup : undefined
+  // Optional parameters for each namespace are how namespaces opt in to a policy.
+  if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
+  const namespaces = missing?.missingIn ?? scopeOf(reach)
+  const rules =
+    params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
+  return {
+    ...base,
+    affected: [linked(objectOfPolicy(owner))],
+    effect: isBlocking ? 'blocked' : 'bypassed',
+    title: isBlocking ? blockedTitle(rules, reach, namespaces, scene) : `Policy ${policy.name} is bypassed`,
+    detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,
+    errorKey: `policy|${policy.name}`,
+    namespaces,
+    dependency: lookup && {
+      kind: lookup.resource.kind,
+      group: lookup.resource.group,
+      namespace: lookup.namespace,
+      name: lookup.name,
+      ref: null,
+    },
+  }
+}

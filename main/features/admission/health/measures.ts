@@ -1,0 +1,148 @@
+import { setImmediate } from 'node:timers/promises'
+import { budgetOf } from '#main/cluster/api/index.ts'
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts'
+import type { MeasuresNote, Observation } from '#shared/admission/health/types.ts'
+import { type Clock, pause } from '#shared/async/index.ts'
+import { type AppErrorKind, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { Poll } from './poll.ts'
+
+/** Leaves time for the request budget and for one follow-up reading within 70 s. */
+const intervalMs = 35_000
+/** The delay of the second reading, if the totals contain failures. CLI commands wait for it. */
+const confirmMs = 1000
+const maxBaselinesPerInterval = 4
+const maxObservations = 30
+const maxProcesses = 8
+const maxBytes = 128 * 1024 * 1024
+const maxLineLength = 65_536
+
+const transient: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
+  'unreachable',
+  'loginNeeded',
+  'throttled',
+])
+
+/** Reads the API server's metrics periodically, and records the calls between readings. */
+export class Measures {
+  note: MeasuresNote = { state: 'notRead', why: 'Loading metrics…' }
+  metrics: AdmissionMetrics | null = null
+  /** By series, oldest first. Intervals without calls are omitted. */
+  readonly observations = new Map<string, readonly Observation[]>()
+  /** The last reading of each API server process. A load balancer can switch between replicas. */
+  readonly #readings = new Map<number, { readonly at: number; readonly metrics: AdmissionMetrics }>()
+  readonly #ended = new AbortController()
+  readonly #session: ClusterSession
+  readonly #clock: Clock
+  readonly #changed: () => void
+  readonly #poll: Poll
+  #queue: Promise<unknown> = Promise.resolve()
+  #baselines = 0
+  #isBaselineDue = false
+
+  constructor(session: ClusterSession, clock: Clock, changed: () => void) {
+    this.#session = session
+    this.#clock = clock
+    this.#changed = changed
+    let isFollowUp = false
+    this.#poll = new Poll(session, clock, intervalMs, async () => {
+      this.#baselines = 0
+      const added = [...(await this.read()).values()]
+      // An interval with both outcomes does not show which came last.
+      isFollowUp =
+        !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
+      const isRetry = this.note.state === 'unreadable' && transient.has(this.note.error.kind)
+      return isFollowUp || isRetry ? 'soon' : 'later'
+    })
+  }
+
+  /** Takes a reading now. Returns the new observations by series. */
+  read(): Promise<ReadonlyMap<string, Observation>> {
+    const reading = this.#queue.then(() => this.#read())
+    this.#queue = reading
+    return reading
+  }
+
+  /** Starts a new interval, to separate the calls before a configuration change from those after it. */
+  baseline(): void {
+    if (this.#isBaselineDue || this.note.state !== 'read' || this.#baselines++ >= maxBaselinesPerInterval)
+      return
+    this.#isBaselineDue = true
+    budgetOf(this.#session, this.#clock).spend(1)
+    void this.read()
+  }
+
+  close(): void {
+    this.#poll.close()
+    this.#ended.abort()
+  }
+
+  async #read(): Promise<ReadonlyMap<string, Observation>> {
+    const { signal } = this.#ended
+    let added = new Map<string, Observation>()
+    this.#isBaselineDue = false
+    try {
+      added = this.#record(this.#clock.now(), await readMeasures(this.#session, signal))
+      if (this.note.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
+        await pause(this.#clock, confirmMs, signal)
+        added = this.#record(this.#clock.now(), await readMeasures(this.#session, signal))
+      }
+      this.note = { state: 'read', at: this.#clock.now() }
+    } catch (error) {
+      if (signal.aborted || isCancelled(error)) return added
+      if (!isAppError(error)) throw error
+      this.note = { state: 'unreadable', error: error.body }
+    }
+    this.#changed()
+    return added
+  }
+
+  #record(at: number, metrics: AdmissionMetrics): Map<string, Observation> {
+    const previous = this.#readings.get(metrics.startedAt)
+    if (previous === undefined && this.#readings.size >= maxProcesses) this.#readings.clear()
+    this.#readings.set(metrics.startedAt, { at, metrics })
+    this.metrics = metrics
+    const added = new Map<string, Observation>()
+    for (const [series, totals] of metrics.series) {
+      if (series.startsWith('policy/')) continue
+      const counts = addCounts(totals, previous?.metrics.series.get(series) ?? {}, -1)
+      if (!(counts.calls || counts.failed) || Object.values(counts).some(count => count < 0)) continue
+      const next: Observation = {
+        source: previous ? 'metrics' : 'totals',
+        from: previous?.at ?? 0,
+        at,
+        counts,
+      }
+      added.set(series, next)
+      this.observations.set(series, [...(this.observations.get(series) ?? []), next].slice(-maxObservations))
+    }
+    return added
+  }
+}
+
+/** Reads `/metrics` as it comes in; keeps only what it says of admission. @throws AppError */
+export async function readMeasures(session: ClusterSession, signal: AbortSignal): Promise<AdmissionMetrics> {
+  const response = await session.request({
+    method: 'GET',
+    path: '/metrics',
+    accept: 'text/plain',
+    purpose: 'read API server metrics',
+    signal,
+  })
+  const metrics = new AdmissionMetrics()
+  const decoder = new TextDecoder()
+  let rest = ''
+  let size = 0
+  for await (const chunk of response.body) {
+    size += chunk.byteLength
+    if (size > maxBytes) break
+    const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n')
+    rest = (lines.pop() ?? '').slice(0, maxLineLength)
+    for (const line of lines) metrics.addLine(line)
+    // Buffered chunks would otherwise be parsed in one long task.
+    await setImmediate()
+  }
+  metrics.addLine(rest)
+  response.dispose()
+  return metrics
+}

@@ -1,0 +1,50 @@
+import { budgetOf } from '#main/cluster/api/index.ts'
+import type { ClusterSession } from '#main/cluster/session/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
+
+export type Next = 'soon' | 'later'
+
+const soonMillis = 5000
+
+/** Something that is asked again and again while somebody looks; never twice at once. */
+export class Poll {
+  readonly #ended = new AbortController()
+  readonly #session: ClusterSession
+  readonly #clock: Clock
+  readonly #every: number
+  readonly #ask: (signal: AbortSignal) => Promise<Next>
+  #timers: readonly Timer[] = []
+
+  /** @param every milliseconds from one answer to the next question. `ask` never rejects but for bugs. */
+  constructor(
+    session: ClusterSession,
+    clock: Clock,
+    every: number,
+    ask: (signal: AbortSignal) => Promise<Next>,
+  ) {
+    this.#session = session
+    this.#clock = clock
+    this.#every = every
+    this.#ask = ask
+    void this.#run()
+  }
+
+  close(): void {
+    this.#ended.abort()
+    for (const timer of this.#timers) timer.cancel()
+  }
+
+  async #run(): Promise<void> {
+    for (const timer of this.#timers) timer.cancel()
+    const next = await this.#ask(this.#ended.signal)
+    if (this.#ended.signal.aborted) return
+    const budget = budgetOf(this.#session, this.#clock)
+    const delayMs = next === 'soon' ? soonMillis : this.#every
+    // A busy budget must not hide an outage for long. Other requests make up for the skipped turn.
+    const overdue = this.#clock.after(delayMs * 1.6, () => {
+      void this.#run()
+      budget.spend(1)
+    })
+    this.#timers = [overdue, budget.after(delayMs, 1, () => void this.#run())]
+  }
+}

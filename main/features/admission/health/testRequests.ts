@@ -1,0 +1,93 @@
+import { parse } from 'yaml'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { actsOn } from '#shared/admission/inventory/chains.ts'
+import { selectorMatches } from '#shared/admission/model/selectors.ts'
+import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { starterManifest } from '#shared/kinds/index.ts'
+import { apiVersionOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
+
+const maxKinds = 4
+const maxObjects = 3
+const operations = ['CREATE', 'UPDATE', 'DELETE'] as const
+/** For wildcard rules, these kinds are tried first. */
+const preferred = ['pods', 'configmaps']
+
+/** Requests for a webhook's rules and selectors, from starter manifests and existing objects. */
+export async function* testRequests(
+  api: ApiClient,
+  webhook: Webhook,
+  signal: AbortSignal,
+): AsyncGenerator<TraceQuestion> {
+  const list = async (info: ResourceInfo | null): Promise<readonly KubeObject[]> => {
+    try {
+      return info === null || info.kind === 'Secret'
+        ? []
+        : (await api.list(info, { limit: 500, signal })).items
+    } catch (error) {
+      if (!isAppError(error) || isCancelled(error)) throw error
+      return []
+    }
+  }
+  const all = await list(api.findKind('', 'Namespace'))
+  const selected = all.filter(
+    ({ metadata }) =>
+      !metadata.deletionTimestamp && selectorMatches(webhook.namespaceSelector, metadata.labels ?? {}),
+  )
+  const namespaces = all.length > 0 ? selected.map(each => each.metadata.name) : api.session.namedNamespaces()
+  const namespace =
+    api.session.namedNamespaces().find(name => namespaces.includes(name)) ?? namespaces[0] ?? 'default'
+  const operationsOf = (info: ResourceInfo): readonly TraceQuestion['operation'][] =>
+    operations.filter(
+      operation =>
+        info.verbs.includes(operation.toLowerCase()) &&
+        actsOn(webhook, { ...info, operation, subresource: '' }),
+    )
+  const kinds = api.discovery
+    .get()
+    .resources.filter(info => operationsOf(info).length > 0)
+    .toSorted((a, b) => preferred.indexOf(b.resource) - preferred.indexOf(a.resource))
+  for (const info of kinds.slice(0, maxKinds)) {
+    const starter = parse(starterManifest(info, namespace)) as KubeObject
+    if (operationsOf(info).includes('CREATE')) yield requestFor(webhook, info, 'CREATE', starter, namespace)
+    const rank = ({ metadata }: KubeObject): number =>
+      Number(selectorMatches(webhook.objectSelector, metadata.labels ?? {}))
+    const objects = (await list(info))
+      .filter(({ metadata }) => !info.namespaced || namespaces.includes(metadata.namespace ?? ''))
+      .toSorted((a, b) => rank(b) - rank(a))
+    for (const object of objects.slice(0, maxObjects))
+      for (const operation of operationsOf(info))
+        yield requestFor(webhook, info, operation, object, object.metadata.namespace ?? '')
+  }
+}
+
+function requestFor(
+  webhook: Webhook,
+  info: ResourceInfo,
+  operation: TraceQuestion['operation'],
+  object: KubeObject,
+  namespace: string,
+): TraceQuestion {
+  const { group, version, resource, kind } = info
+  const labels = { ...object.metadata.labels }
+  const selectors = [webhook.objectSelector, ...(kind === 'Namespace' ? [webhook.namespaceSelector] : [])]
+  for (const { key, operator, values } of selectors.flatMap(each => each.requirements))
+    if (['=', 'In', 'Exists'].includes(operator)) labels[key] ??= values[0] ?? 'true'
+  const { annotations } = object.metadata
+  const metadata = {
+    ...(operation === 'CREATE' ? { name: 'gatehouse-test', annotations } : object.metadata),
+    labels,
+  }
+  const text = JSON.stringify({ ...object, apiVersion: apiVersionOf(info), kind, metadata })
+  return {
+    operation,
+    resource: { group, version, resource },
+    subresource: '',
+    namespace: info.namespaced ? namespace : '',
+    name: metadata.name,
+    object: operation === 'DELETE' ? { type: 'stored' } : { type: 'text', text },
+    user: null,
+    assumeWebhooks: 'unknown',
+  }
+}

@@ -1,0 +1,99 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { callNames } from '#shared/admission/health/health.ts'
+import type { Counts, WebhookTest } from '#shared/admission/health/types.ts'
+import { callError, failedWebhook } from '#shared/admission/health/verdict.ts'
+import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
+import type { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { dryRun, type Observation } from '../trace/dryRun.ts'
+import { mayHaveChanged } from '../trace/observe.ts'
+import { requireTrace, runOnce, type TraceSetup } from '../trace/runTrace.ts'
+import { ObservedCalls, singleCall } from './calls.ts'
+import { testRequests } from './testRequests.ts'
+
+const maxDryRuns = 4
+
+type Result = Pick<WebhookTest, 'outcome' | 'message'>
+
+const unknown = (message: string): Result => ({ outcome: 'unknown', message })
+
+/** Sends dry runs until one reaches the webhook, and adds the result to the webhook's status. */
+export async function testWebhook(
+  setup: TraceSetup,
+  api: ApiClient,
+  { ref, name }: { readonly ref: ObjectRef; readonly name: string },
+  options: { readonly thread: AdmissionWorker; readonly signal: AbortSignal },
+): Promise<WebhookTest> {
+  const webhook = readWebhooks(await api.get(ref, options.signal)).find(each => each.name === name)
+  if (webhook === undefined) throw new AppError({ kind: 'gone', message: `Webhook ${name} was not found.` })
+  const { id, series } = callNames(webhook)
+  const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
+  let result: WebhookTest = unknown(
+    'Could not build a request that this webhook matches. Write one in Trace and run a dry run.',
+  )
+  let sent = 0
+  try {
+    for await (const question of testRequests(api, webhook, options.signal)) {
+      const { state } = await runOnce(setup, api, question, { ...options, dryRun: true })
+      if (state.state === 'invalid') continue
+      const { trace, request } = requireTrace(state)
+      const steps = trace.steps.filter(
+        step =>
+          step.webhook === name &&
+          step.outcome !== 'notMatched' &&
+          (step.outcome !== 'skipped' || step.isNotReached),
+      )
+      if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
+      if (sent === 0) await calls.measures.read()
+      const response = await dryRun(api, request, null, options.signal)
+      const at = setup.clock.now()
+      const interval = (await calls.measures.read()).get(series)
+      const counts = interval?.source === 'metrics' ? interval.counts : {}
+      result = {
+        ...resultOf(webhook, steps, response, counts, trace.steps),
+        request: `${request.verb} ${request.kind.kind} ${[question.namespace, request.name].filter(Boolean).join('/')}`,
+        tookMs: Math.round(response.took),
+      }
+      if (result.outcome !== 'unknown')
+        calls.record(id, singleCall('test', at, result.outcome === 'failed' ? result.message : undefined))
+      if (result.outcome !== 'unknown' || response.allowed || ++sent === maxDryRuns) break
+    }
+    return result
+  } finally {
+    release()
+  }
+}
+
+function resultOf(
+  { name, failurePolicy, matchConditions, objectSelector }: Webhook,
+  steps: readonly TraceStep[],
+  { allowed, message }: Observation,
+  { calls = 0, failed = 0 }: Counts,
+  chain: readonly TraceStep[],
+): Result {
+  const isIgnored = failurePolicy.value === 'Ignore'
+  const isShared = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
+  if (isShared && (!allowed || failed > 0))
+    return unknown(`Another webhook with the same name also matches the request. ${message}`)
+  if (failedWebhook(message) === name) return { outcome: 'failed', message: callError(message) }
+  if (message.includes(`admission webhook "${name}" denied the request`))
+    return { outcome: 'passed', message }
+  if (failed > 0 && failed >= calls)
+    return { outcome: 'failed', message: 'API server metrics show that the test call failed' }
+  if (!allowed) return unknown(`Another step rejected the request: ${message}`)
+  // An earlier mutation can change the fields that selectors and match conditions read.
+  const readsObject = matchConditions.length + objectSelector.requirements.length > 0
+  const isCertain = steps.some(
+    step =>
+      step.outcome === 'called' && !(readsObject && chain.slice(0, chain.indexOf(step)).some(mayHaveChanged)),
+  )
+  if ((calls > 0 && failed === 0) || (isCertain && !isIgnored))
+    return { outcome: 'passed', message: 'The webhook allowed the request.' }
+  return unknown(
+    isIgnored
+      ? 'The request was allowed, but failurePolicy Ignore hides failed calls, and no metrics confirm the call.'
+      : 'The request was allowed, but the webhook may not have been called.',
+  )
+}

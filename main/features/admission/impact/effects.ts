@@ -1,0 +1,164 @@
+import { isDeepStrictEqual } from 'node:util'
+import { type Finding, foldFindings } from '#shared/admission/findings/types.ts'
+import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
+import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
+import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
+import { isWorkloadKind } from '#shared/policy/audit/owners.ts'
+import { levelChangeOf } from '#shared/policy/audit/podSecurity.ts'
+import type { ObjectChange } from '#shared/policy/audit/types.ts'
+import { counted } from '#shared/text/index.ts'
+
+type Severity = ImpactEffect['severity']
+
+/** In the order in which effects of one severity are shown. */
+const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: string) => string]>> = {
+  denied: ['danger', objects => `Would deny ${objects}`],
+  podsDenied: ['danger', objects => `Would deny new Pods of ${objects}`],
+  warned: ['warning', objects => `Would warn about ${objects}`],
+  error: ['warning', objects => `Would fail and be ignored for ${objects}`],
+  uncovered: ['warning', objects => `Would no longer cover ${objects}`],
+  unenforced: ['warning', objects => `Would no longer be enforced for ${objects}`],
+  uncalled: ['warning', objects => `Would no longer send ${objects} to a webhook`],
+  mutated: ['warning', objects => `Would mutate ${objects}`],
+  called: ['unknown', objects => `Would send ${objects} to a webhook, whose response is unknown`],
+  unknown: ['unknown', objects => `Result unknown for ${objects}`],
+  audited: ['info', objects => `Would record audit violations for ${objects}`],
+  allowed: ['info', objects => `Would stop denying ${objects}`],
+  covered: ['info', objects => `Would start checking ${objects} (no violations)`],
+}
+
+const maxCauses = 20
+const cause = (source: string, message: string): ImpactCause => ({ source, message, count: 0, examples: [] })
+
+export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
+  return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
+    groups
+      .filter(({ type }) => type === id)
+      .map(({ kinds, memberKinds, isIndirect, causes, omittedCauses }) => {
+        const count = kinds.reduce((sum, each) => sum + each.count, 0)
+        const [only] = kinds.length === 1 ? kinds : []
+        const owners =
+          only === undefined
+            ? counted(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
+            : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only)}`)
+        const members = memberKinds.length === 1 ? `${memberKinds[0]}s of` : 'objects in'
+        const objects = isIndirect ? `${members} ${owners}` : owners
+        return { id, severity, headline: headline(objects), count, causes, omittedCauses }
+      }),
+  )
+}
+
+function effectOf(
+  id: string,
+  severity: Severity,
+  headline: string,
+  causes: readonly ImpactCause[],
+  count: number = causes.length,
+): readonly ImpactEffect[] {
+  const omittedCauses = Math.max(0, causes.length - maxCauses)
+  if (count === 0) return []
+  return [{ id, severity, headline, count, causes: causes.slice(0, maxCauses), omittedCauses }]
+}
+
+export function findingEffects(
+  added: readonly Finding[],
+  resolved: readonly Finding[],
+): readonly ImpactEffect[] {
+  const effect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
+    const causes = foldFindings(findings).map(({ title, severity, members }) => {
+      const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
+      const evidence = [...new Set(members.flatMap(each => each.evidence))]
+      return cause(`${title} (${severity}) in ${names.join(', ')}`, evidence.slice(0, maxCauses).join(' '))
+    })
+    return effectOf(
+      id,
+      level,
+      `Would ${verb} ${counted(findings.length, 'finding')}`,
+      causes,
+      findings.length,
+    )
+  }
+  const has = (severity: Finding['severity']): boolean => added.some(each => each.severity === severity)
+  const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
+  return [...effect('findings', severity, 'add', added), ...effect('resolved', 'info', 'resolve', resolved)]
+}
+
+/** Effects that hold even if no existing object matches: Pod Security levels and webhook rules. */
+export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
+  const levels = changes.flatMap(change => levelChangeOf(change) ?? [])
+  const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(each => cause(...each)))
+  const reconfigured = changes.flatMap(change => changedCalls(change).map(each => cause(...each)))
+  const removed = changes.flatMap(({ before, after }) =>
+    newRequests(after, before).map(each => cause(...each)),
+  )
+  return [
+    ...effectOf(
+      'reconfigured',
+      'unknown',
+      `Would change the call settings of ${counted(reconfigured.length, 'webhook')}`,
+      reconfigured,
+    ),
+    ...effectOf(
+      'podSecurity',
+      levels.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
+      `Would change the Pod Security level of ${counted(levels.length, 'namespace')}`,
+      levels.map(({ namespace, modes }) =>
+        cause(namespace, `${modes.join(', ')}. Running Pods are not evicted.`),
+      ),
+    ),
+    ...effectOf(
+      'rulesRemoved',
+      'warning',
+      `Would remove rules from ${counted(removed.length, 'webhook')}`,
+      removed,
+    ),
+    ...effectOf('rulesAdded', 'info', `Would add rules to ${counted(added.length, 'webhook')}`, added),
+  ]
+}
+
+const callFields = [
+  'clientConfig',
+  'failurePolicy',
+  'timeoutSeconds',
+  'sideEffects',
+  'reinvocationPolicy',
+  'admissionReviewVersions',
+]
+
+/** The webhooks that keep their name but are called differently, which can change the result of every matching request. */
+function changedCalls({ before, after }: ObjectChange): readonly (readonly [string, string])[] {
+  if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
+  return listOf(after.webhooks).flatMap(webhook => {
+    const name = textAt(webhook, 'name')
+    const old = listOf(before?.webhooks).find(each => textAt(each, 'name') === name)
+    const fields = callFields.filter(
+      field => old !== undefined && !isDeepStrictEqual(at(old, field), at(webhook, field)),
+    )
+    const message = `Changing ${fields.join(', ')} can affect every matching request.`
+    return fields.length === 0 ? [] : [[`Webhook ${name}`, message] as const]
+  })
+}
+
+/** For each webhook in `to`, the operations and resources that its rules in `from` do not list. */
+function newRequests(from: KubeObject | null, to: KubeObject | null): readonly (readonly [string, string])[] {
+  if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
+  return listOf(to.webhooks).flatMap(webhook => {
+    const name = textAt(webhook, 'name')
+    const old = new Set(requestsOf(listOf(from?.webhooks).find(each => textAt(each, 'name') === name)))
+    const added = [...new Set(requestsOf(webhook))].filter(request => !old.has(request))
+    const more = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
+    return added.length === 0
+      ? []
+      : [[`Webhook ${name}`, added.slice(0, maxCauses).join(', ') + more] as const]
+  })
+}
+
+function requestsOf(webhook: unknown): readonly string[] {
+  return listOf(at(webhook, 'rules')).flatMap(rule => {
+    const values = (field: string): readonly string[] => stringsOf(at(rule, field))
+    const resources = values('apiGroups').flatMap(group =>
+      values('resources').map(resource => (group === '' ? resource : `${resource} (${group})`)),
+    )
+    return values('operations').flatMap(operation => resources.map(resource => `${operation} ${resource}`))
+  })
+}

@@ -1,0 +1,82 @@
+import type { Sources, Wanted } from '#main/cluster/live/index.ts'
+import { type Finding, severities } from '#shared/admission/findings/types.ts'
+import { type Known, matchesLabels, parseLabelSelector } from '#shared/kube/index.ts'
+import { applyChanges } from '#shared/policy/audit/overlay.ts'
+import type { ObjectChange } from '#shared/policy/audit/types.ts'
+import type { Expressions } from '#shared/policy/findings/expressions.ts'
+import type { Checked, ThreadExpressions } from '../findings/index.ts'
+import type { Scope } from './scope.ts'
+
+export interface FindingChanges {
+  readonly isLoading: boolean
+  /** New findings, and those that become more severe. */
+  readonly added: readonly Finding[]
+  readonly resolved: readonly Finding[]
+  readonly gaps: readonly string[]
+}
+
+/** Runs the configuration checks with and without the changes. */
+export function findingChanges(
+  sources: Sources,
+  changes: readonly ObjectChange[],
+  check: (sources: Sources) => Checked,
+): FindingChanges {
+  const before = check(sources)
+  const after = check(changedSources(sources, changes))
+  if (before.loading + after.loading > 0) return { isLoading: true, added: [], resolved: [], gaps: [] }
+  const unreadable = after.sources.flatMap(({ error }) => error?.message ?? [])
+  const remaining = new Set(after.findings.map(({ key }) => key))
+  const ranks = new Map(before.findings.map(({ key, severity }) => [key, severities.indexOf(severity)]))
+  const isTruncated = before.omitted + after.omitted > 0
+  return {
+    isLoading: false,
+    added: after.findings.filter(
+      ({ key, severity }) => severities.indexOf(severity) < (ranks.get(key) ?? Infinity),
+    ),
+    // The API server type-checks a policy only after it is stored.
+    resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remaining.has(key)),
+    gaps: [
+      ...unreadable,
+      ...after.notes.filter(note => !before.notes.includes(note)),
+      ...(isTruncated ? ['The cluster has too many findings to compare them all.'] : []),
+    ],
+  }
+}
+
+/** Compiles only the policies whose findings can change. Mutating policies are also checked against each other. */
+export function expressionsIn(
+  { policies, namespaces }: Scope,
+  all: ThreadExpressions,
+): Expressions & { readonly pending: number } {
+  const isAffected = (name: string): boolean => policies?.includes(name) ?? namespaces.length === 0
+  return {
+    ofPolicy: (policy, minor) =>
+      policy.flavour === 'mutating' || isAffected(policy.name)
+        ? all.ofPolicy(policy, minor)
+        : { expressions: [], tooLong: [] },
+    ofWebhook: (webhook, minor) => all.ofWebhook(webhook, minor),
+    holds: (webhook, probe, minor) => all.holds(webhook, probe, minor),
+    get pending() {
+      return all.pending
+    },
+  }
+}
+
+function changedSources(sources: Sources, changes: readonly ObjectChange[]): Sources {
+  const changed = (known: Known, group: string, kind: string, query: Omit<Wanted, 'info'> = {}): Known => {
+    const { namespace = '', fieldSelector = '', labelSelector = '' } = query
+    const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1] ?? ''
+    const labels = parseLabelSelector(labelSelector)
+    return applyChanges(
+      known,
+      changes,
+      { group, version: '', kind, namespace, name },
+      ({ metadata }) => labels.ok && matchesLabels(labels.selector, metadata.labels),
+    )
+  }
+  return {
+    ...sources,
+    read: wanted => changed(sources.read(wanted), wanted.info.group, wanted.info.kind, wanted),
+    readKind: (group, kind, query) => changed(sources.readKind(group, kind, query), group, kind, query),
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * The impact of planned writes on admission. `scope.ts` finds the policies and webhooks that the writes affect,
+ * an audit evaluates existing objects before and after the writes, and `findings.ts` compares the findings.
+ */
+
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { liveView } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import type { Opa } from '#main/platform/opa/opa.ts'
+import { type Clock, runSteps } from '#shared/async/index.ts'
+import type { Impact, OpenState } from '#shared/ipc/index.ts'
+import { minorOf } from '#shared/kube/index.ts'
+import { isEngineObject } from '#shared/policy/audit/engines.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { Auditing } from '../audit/auditing.ts'
+import { asDraft } from '../audit/draft.ts'
+import { bundleDecoder } from '../bundle.ts'
+import { findingSteps, ThreadExpressions } from '../findings/index.ts'
+import { OwnerIndex } from '../owners.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
+import { AdmissionWorker } from '../trace/admissionWorker.ts'
+import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
+import { expressionsIn, type FindingChanges, findingChanges } from './findings.ts'
+import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
+
+interface ImpactSetup extends SnapshotChecks {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects' | 'share'>
+  readonly clock: Clock
+  readonly opa: Pick<Opa, 'evaluate'>
+}
+
+export function admissionImpact(
+  setup: ImpactSetup,
+): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
+  const thread = new AdmissionWorker()
+  return (planned, notify) => openImpact(setup, thread, planned, notify)
+}
+
+const none: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
+const debounceMs = 150
+
+function openImpact(
+  setup: ImpactSetup,
+  thread: AdmissionWorker,
+  planned: PlannedChanges,
+  notify: () => void,
+): OpenState<unknown, Impact> {
+  const { watches, clock, opa } = setup
+  const { context } = planned
+  const api = setup.contexts.get(context)
+  const isDump = setup.isDump(context)
+  const changes = planned.changes.map(({ before, after }) => ({ before, after: after && asDraft(after) }))
+  const engineKinds = engineKindsOf(changes, api.discovery.get().resources)
+  const unknown = planned.unknown
+    .filter(({ kind }) => isAdmissionKind(kind) || kind === 'Namespace' || engineKinds.has(kind))
+    .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
+  const isAdmissionChange = changes
+    .flatMap(({ before, after }) => after ?? before ?? [])
+    .some(object => isAdmissionKind(object.kind) || isEngineObject(object))
+  let recompute: () => void = () => undefined
+  const onChange = (): void => recompute()
+  const expressions = new ThreadExpressions(thread, onChange)
+  const owners = new OwnerIndex({ api, watches, clock })
+  const decode = bundleDecoder()
+  const minor = minorOf(api.session.state.get().serverVersion)
+  let scope: Scope | null = null
+  let audit: Auditing | null = null
+  let findings: FindingChanges | null = null
+  return liveView<Impact>({
+    ...{ api, watches, clock, notify, gather: debounceMs },
+    attach: changed => {
+      recompute = changed
+      return () => {
+        expressions.close()
+        audit?.close()
+        owners.close()
+      }
+    },
+    compute: live => {
+      const sources = setup.sourcesFor(context, live)
+      scope ??= scopeOf(changes, sources)
+      if (scope === null) return { ...none, state: isAdmissionChange ? 'running' : 'pending' }
+      const gaps = [...unknown, ...scope.gaps]
+      if (scope.changes.length === 0) return gaps.length === 0 ? none : { ...none, state: 'done', gaps }
+      audit ??= new Auditing(
+        {
+          api,
+          watches,
+          clock,
+          opa,
+          isDump,
+          sourcesFor: setup.sourcesFor,
+          onChange,
+          owners,
+          review: { changes: scope.changes, webhooks: scope.webhooks },
+        },
+        {
+          context,
+          namespaces: [...scope.namespaces],
+          ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
+        },
+      )
+      const checks = { decode, minor, expressions: expressionsIn(scope, expressions) }
+      if (findings === null || findings.isLoading)
+        findings = findingChanges(sources, changes, each => runSteps(findingSteps(each, checks)))
+      return impactOf({ ...scope, gaps }, audit, findings)
+    },
+  })
+}
+
+function impactOf(scope: Scope, audit: Auditing, findings: FindingChanges): Impact {
+  const { state, done, wanted, gaps, error, assumptions, engines } = audit.view()
+  const { impact, skipsSecrets, resources } = audit.impact()
+  const matchesPods = resources.some(({ group, resource }) => group === '' && resource === 'pods')
+  const configuration = configurationEffects(scope.changes)
+  const effects = [
+    ...objectEffects(impact),
+    ...configuration,
+    ...findingEffects(findings.added, findings.resolved),
+  ]
+  return {
+    state: state === 'reading' || state === 'running' || findings.isLoading ? 'running' : 'done',
+    checked: done,
+    total: wanted,
+    effects,
+    gaps: [
+      ...new Set([
+        ...(error === undefined ? [] : [`The evaluation stopped early. ${error.message}`]),
+        ...gaps.map(({ message }) => message),
+        ...(engines?.gaps ?? []),
+        ...findings.gaps,
+        ...scope.gaps,
+        ...(matchesPods && impact.every(({ type }) => type === 'covered')
+          ? [
+              'The rules match Pods. Workloads that have no Pods now, such as CronJobs, may be affected later.',
+            ]
+          : []),
+        ...(skipsSecrets
+          ? ['The rules match Secrets, which a review does not read. Run an audit to check them.']
+          : []),
+      ]),
+    ],
+    assumptions: [
+      'Each object is evaluated as a CREATE request and as an unchanged UPDATE request from a member of system:masters.',
+      'Existing objects stay as they are until they are next written. Webhooks are not called.',
+      'Objects that do not exist yet, Events and Leases are not evaluated.',
+      ...(configuration.some(({ id }) => id === 'podSecurity')
+        ? ['The API server is assumed to have no Pod Security defaults or exemptions.']
+        : []),
+      // The audit's first assumption describes its own requests, which differ from those of a review.
+      ...assumptions.slice(1),
+    ],
+  }
+}

@@ -1,0 +1,164 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Sources } from '#main/cluster/live/index.ts'
+import { engineResources } from '#shared/admission/engines/engine.ts'
+import {
+  at,
+  gapOf,
+  itemsOf,
+  type Known,
+  type KubeObject,
+  listOf,
+  parseApiVersion,
+  type ResourceInfo,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
+import { allOf } from '#shared/policy/audit/auditor.ts'
+import { affectedNames, isEngineObject } from '#shared/policy/audit/engines.ts'
+import { applyChanges } from '#shared/policy/audit/overlay.ts'
+import { hasParamKind, usesParameter, versionsOf } from '#shared/policy/audit/parameters.ts'
+import type { ObjectChange } from '#shared/policy/audit/types.ts'
+
+/** The part of the admission configuration that a set of changes affects. */
+export interface Scope {
+  /** Only the changes that affect admission. */
+  readonly changes: readonly ObjectChange[]
+  /** Null for all policies. */
+  readonly policies: readonly string[] | null
+  readonly webhooks: readonly string[]
+  /** Empty for all namespaces. */
+  readonly namespaces: readonly string[]
+  readonly gaps: readonly string[]
+}
+
+const { group } = allOf('')
+const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
+const bindingKinds = policyKinds.map(kind => `${kind}Binding`)
+const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
+
+export const isAdmissionKind = (kind: string): boolean =>
+  [...policyKinds, ...bindingKinds, ...webhookKinds].includes(kind)
+
+const isOf =
+  (kinds: readonly string[]) =>
+  (change: ObjectChange): boolean =>
+    versionsOf(change).some(
+      ({ apiVersion, kind }) => kinds.includes(kind) && parseApiVersion(apiVersion).group === group,
+    )
+
+const differsAt =
+  (...path: readonly string[]) =>
+  ({ before, after }: ObjectChange): boolean =>
+    !isDeepStrictEqual(at(before, ...path), at(after, ...path))
+
+const isRelabeling = (change: ObjectChange): boolean =>
+  change.before?.kind === 'Namespace' &&
+  change.after?.apiVersion === 'v1' &&
+  differsAt('metadata', 'labels')(change)
+
+const namesOf = (objects: readonly KubeObject[]): readonly string[] => [
+  ...new Set(objects.map(({ metadata }) => metadata.name)),
+]
+
+const isEngineChange = (change: ObjectChange): boolean =>
+  versionsOf(change).some(isEngineObject) &&
+  (differsAt('spec')(change) ||
+    change.before === null ||
+    change.after === null ||
+    differsAt('metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')(change))
+
+/** The served kinds of the policy engines, and the constraint kinds that the changes define. */
+export function engineKindsOf(
+  changes: readonly ObjectChange[],
+  resources: readonly ResourceInfo[],
+): ReadonlySet<string> {
+  const templates = changes.flatMap(versionsOf).filter(({ kind }) => kind === 'ConstraintTemplate')
+  return new Set([
+    ...engineResources({ resources, failedGroups: new Set() }).map(({ kind }) => kind),
+    ...templates.map(template => textAt(template, 'spec', 'crd', 'spec', 'names', 'kind')),
+  ])
+}
+
+/** Null while the configuration is loading. */
+export function scopeOf(changes: readonly ObjectChange[], sources: Sources): Scope | null {
+  const read = (kind: string): Known => applyChanges(sources.readKind(group, kind), changes, allOf(kind))
+  const policies = policyKinds.map(read)
+  const relabeled = changes.filter(isRelabeling)
+  const webhooks = relabeled.length > 0 ? webhookKinds.map(read) : []
+  const changed = {
+    policies: changes.filter(isOf(policyKinds)).filter(differsAt('spec')),
+    bindings: changes.filter(isOf(bindingKinds)).filter(differsAt('spec')),
+    webhooks: changes.filter(isOf(webhookKinds)).filter(differsAt('webhooks')),
+    engines: changes.filter(isEngineChange),
+  }
+  const engineObjects = changed.engines.flatMap(versionsOf)
+  const stored = policies.flatMap(itemsOf)
+  const parameterized = stored.filter(policy => at(policy, 'spec', 'paramKind') != null)
+  const candidates = changes.filter(change => parameterized.some(policy => hasParamKind(policy, change)))
+  const bindings = candidates.length > 0 ? bindingKinds.map(read) : []
+  if ([...policies, ...bindings, ...webhooks].some(({ state }) => state === 'loading')) return null
+  const parameters = candidates
+    .map(change => ({
+      change,
+      users: parameterized.filter(policy => usesParameter(policy, change, bindings)),
+    }))
+    .filter(({ users }) => users.length > 0)
+  const direct = [...Object.values(changed).flat(), ...parameters.map(({ change }) => change)]
+  const names = [
+    ...namesOf([...changed.policies.flatMap(versionsOf), ...parameters.flatMap(({ users }) => users)]),
+    ...changed.bindings.flatMap(versionsOf).map(binding => textAt(binding, 'spec', 'policyName')),
+    ...engineObjects.flatMap(affectedNames),
+  ]
+  const rules = [
+    ...[...stored, ...changed.policies.flatMap(versionsOf), ...engineObjects]
+      .filter(({ metadata }) => relabeled.length > 0 || names.includes(metadata.name))
+      .flatMap(policy => listOf(at(policy, 'spec', 'matchConstraints', 'resourceRules'))),
+    ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]
+      .flatMap(configuration => listOf(configuration.webhooks))
+      .flatMap(webhook => listOf(at(webhook, 'rules'))),
+  ]
+  const [unreadable] = policies.flatMap(known => gapOf(known) ?? [])
+  return {
+    changes: [...new Set([...direct, ...relabeled])],
+    policies: relabeled.length > 0 ? null : names,
+    webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]),
+    namespaces: direct.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
+    gaps: [
+      ...(unreadable !== undefined && changes.some(isUsualParameter)
+        ? [
+            `Cannot check whether a policy uses the changed objects as parameters. ${unreadable.reason === 'Forbidden' ? 'You cannot list policies.' : unreadable.message}`,
+          ]
+        : []),
+      ...webhooks.flatMap(known => gapOf(known)?.message ?? []),
+      ...ruleGaps(rules),
+      ...(engineObjects.some(({ kind }) => kind === 'ExpansionTemplate')
+        ? ['The effect of an ExpansionTemplate is not evaluated.']
+        : []),
+    ],
+  }
+}
+
+/** Parameters are almost always ConfigMaps or custom resources. */
+function isUsualParameter(change: ObjectChange): boolean {
+  return versionsOf(change).some(({ apiVersion, kind }) => {
+    const { group: own } = parseApiVersion(apiVersion)
+    return kind === 'ConfigMap' || (own.includes('.') && !own.endsWith('.k8s.io'))
+  })
+}
+
+/** Requests that cannot be derived from existing objects. */
+function ruleGaps(rules: readonly unknown[]): readonly string[] {
+  const values = (field: string) => rules.flatMap(rule => stringsOf(at(rule, field)))
+  const resources = values('resources')
+  const skipped = [
+    ...['DELETE', 'CONNECT'].filter(operation =>
+      values('operations').some(each => each === operation || each === '*'),
+    ),
+    ...new Set(
+      resources.filter(resource => resource.includes('/') || resource === 'events' || resource === 'leases'),
+    ),
+  ]
+  return skipped.length === 0
+    ? []
+    : [`The rules also match requests that were not evaluated: ${skipped.slice(0, 10).join(', ')}.`]
+}

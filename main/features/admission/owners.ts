@@ -1,0 +1,87 @@
+import { FollowedKind, type FollowSetup, factStores } from '#main/cluster/live/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { mainOwner } from '#shared/kinds/index.ts'
+import { apiVersionOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
+import { named } from '#shared/policy/audit/auditor.ts'
+import type { OwnerOf } from '#shared/policy/audit/owners.ts'
+import type { AuditedObject } from '#shared/policy/audit/types.ts'
+
+/** The API groups of the kinds that count under their controller. */
+const ownedKinds = new Map(Object.entries({ Pod: '', ReplicaSet: 'apps', Job: 'batch' }))
+const loadTimeoutMs = 10_000
+
+const isOwnedKind = ({ apiVersion, kind }: AuditedObject): boolean =>
+  ownedKinds.has(kind) && (apiVersion === '' || parseApiVersion(apiVersion).group === ownedKinds.get(kind))
+
+/** The fact is a string, so that a status update is not a change. */
+const stores = factStores('metadata', ({ object }) => {
+  const owner = object && mainOwner(object)
+  return owner?.isController ? `${owner.kind.group}/${owner.kind.kind}/${owner.name}` : null
+})
+
+/** A result keeps its owner after its Pod is deleted. */
+const lastOwners = new WeakMap<AuditedObject, AuditedObject>()
+
+type OwnerSetup = Omit<FollowSetup, 'changed'> & Readonly<{ clock: Clock; changed?: () => void }>
+
+/** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
+export class OwnerIndex {
+  readonly #setup: OwnerSetup
+  readonly #kinds = new Map<string, FollowedKind<string>>()
+  readonly #loaded = Promise.withResolvers<void>()
+  #isClosed = false
+
+  constructor(setup: OwnerSetup) {
+    this.#setup = setup
+  }
+
+  /** Starts the metadata watches if any of the objects can have an owner, and waits for the first lists. */
+  async load(objects: readonly AuditedObject[], namespace?: string): Promise<void> {
+    const inScope = objects.filter(each => (namespace ?? each.namespace) === each.namespace)
+    if (this.#isClosed || !inScope.some(isOwnedKind)) return
+    if (this.#kinds.size > 0) return this.#loaded.promise
+    const changed = (): void => {
+      const isLoading = this.#kinds
+        .values()
+        .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
+      if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
+      this.#setup.changed?.()
+    }
+    const wanted = { stores, ...(namespace && { namespace }) }
+    for (const [kind, group] of ownedKinds)
+      this.#kinds.set(kind, new FollowedKind({ ...this.#setup, changed }, { ...wanted, group, kind }))
+    changed()
+    const timer = this.#setup.clock.after(loadTimeoutMs, this.#loaded.resolve)
+    await this.#loaded.promise
+    timer.cancel()
+  }
+
+  readonly ownerOf: OwnerOf = object => {
+    const owner = this.#controllerOf(this.#controllerOf(lastOwners.get(object) ?? object))
+    if (owner !== object) lastOwners.set(object, owner)
+    return owner
+  }
+
+  async ownersOf(objects: readonly KubeObject[]): Promise<readonly AuditedObject[]> {
+    await this.load(objects.filter(mainOwner).map(named))
+    return objects.map(object => this.ownerOf(named(object)))
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#loaded.resolve()
+    for (const kind of this.#kinds.values()) kind.close()
+  }
+
+  #controllerOf(object: AuditedObject): AuditedObject {
+    if (!isOwnedKind(object)) return object
+    const key = `${object.namespace}/${object.name}`
+    const store = this.#kinds.get(object.kind)?.stores.find(({ facts }) => facts.has(key))
+    const [group = '', kind = '', name = ''] = store?.facts.get(key)?.split('/') ?? []
+    const info = store && this.#setup.api.findKind(group, kind)
+    // The controller of a static Pod is its Node. Kinds that own themselves could form a cycle.
+    if (!info?.namespaced || kind === 'Pod' || (object.kind !== 'Pod' && ownedKinds.get(kind) === group))
+      return object
+    return { apiVersion: apiVersionOf(info), kind, namespace: object.namespace, name }
+  }
+}

@@ -1,0 +1,43 @@
+import type { Sources } from '#main/cluster/live/index.ts'
+import {
+  type PolicyInventory,
+  type PolicySnapshot,
+  policyInventory,
+} from '#shared/admission/inventory/policyInventory.ts'
+import type { ParamLookup } from '#shared/admission/model/params.ts'
+import { selectorQuery } from '#shared/admission/model/selectors.ts'
+import type { Known } from '#shared/kube/index.ts'
+
+const group = 'admissionregistration.k8s.io'
+
+/** The policy view of what the sources hold now; asks for exactly the parameters that bindings name. */
+export function readPolicies(sources: Sources): PolicyInventory {
+  return policyInventory(policySnapshot(sources))
+}
+
+export function policySnapshot(sources: Sources): PolicySnapshot {
+  return {
+    policies: {
+      validating: sources.readKind(group, 'ValidatingAdmissionPolicy'),
+      mutating: sources.readKind(group, 'MutatingAdmissionPolicy'),
+    },
+    bindings: {
+      validating: sources.readKind(group, 'ValidatingAdmissionPolicyBinding'),
+      mutating: sources.readKind(group, 'MutatingAdmissionPolicyBinding'),
+    },
+    namespaces: sources.readKind('', 'Namespace', { form: 'metadata' }),
+    served: sources.served,
+    parameters: lookup => readParameters(sources, lookup),
+  }
+}
+
+// Metadata is enough to tell whether a parameter is there, and keeps Secrets' values out.
+function readParameters(sources: Sources, lookup: ParamLookup): Known {
+  return sources.read({
+    info: lookup.resource,
+    namespace: lookup.namespace,
+    labelSelector: lookup.selector === null ? '' : (selectorQuery(lookup.selector) ?? ''),
+    fieldSelector: lookup.name === '' ? '' : `metadata.name=${lookup.name}`,
+    form: 'metadata',
+  })
+}

@@ -1,0 +1,22 @@
+import type { Sources } from '#main/cluster/live/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { sourcesOfDump } from './dump.ts'
+
+export interface SnapshotChecks {
+  readonly isDump: (context: ContextId) => boolean
+  /** Marks what a snapshot may lack. The sources of a cluster are returned unchanged. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+}
+
+interface Snapshots {
+  has(context: ContextId): boolean
+  isComplete(context: ContextId): boolean
+}
+
+export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
+  return {
+    isDump: context => snapshots.has(context),
+    sourcesFor: (context, sources) =>
+      snapshots.has(context) ? sourcesOfDump(sources, snapshots.isComplete(context)) : sources,
+  }
+}

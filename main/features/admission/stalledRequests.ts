@@ -1,0 +1,87 @@
+/** Traces the request that a controller is failing to make. Nothing is sent to admission. */
+
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { OpenState, StalledRequest, StalledTrace, TraceQuestion } from '#shared/ipc/index.ts'
+import { finalizersOf } from '#shared/kinds/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import type { Traces } from './trace/handlers.ts'
+
+const noTrace: StalledTrace = { denial: '', matches: [] }
+/** The ServiceAccounts in kube-system that remove finalizers. The garbage collector stands in for the others. */
+const controllers: ReadonlyMap<string, string> = new Map([
+  ['batch.kubernetes.io/job-tracking', 'job-controller'],
+  ['kubernetes.io/pvc-protection', 'pvc-protection-controller'],
+  ['kubernetes.io/pv-protection', 'pv-protection-controller'],
+])
+
+export function traceStalledRequest(
+  traces: Traces,
+  api: ApiClient,
+  request: StalledRequest,
+  notify: () => void,
+): OpenState<never, StalledTrace> {
+  const closed = new AbortController()
+  let stream: ReturnType<Traces['watch']> | undefined
+  let failure: unknown
+  // Secret values are never read in the background.
+  const isSecret = request.ref.resource.resource === 'secrets'
+  void (isSecret ? Promise.resolve(null) : api.get(request.ref, closed.signal))
+    .then(object => {
+      if (object !== null && !closed.signal.aborted)
+        stream = traces.watch(api, questionOf(request, object), { notify, isPodOnly: request.type === 'pod' })
+    })
+    .catch((error: unknown) => {
+      failure = error
+    })
+    .finally(notify)
+  return {
+    take() {
+      if (isSecret || isAppError(failure)) return noTrace
+      if (failure !== undefined) throw failure
+      const view = stream?.take()
+      return view?.state === 'traced'
+        ? summarize(view.trace)
+        : view?.state === 'invalid'
+          ? noTrace
+          : undefined
+    },
+    update: () => undefined,
+    close() {
+      closed.abort()
+      stream?.close()
+    },
+  }
+}
+
+function questionOf({ type, ref }: StalledRequest, object: KubeObject): TraceQuestion {
+  const question = { ...ref, subresource: '', assumeWebhooks: 'allow' } as const
+  const old = JSON.stringify(object)
+  if (type === 'pod')
+    return { ...question, operation: 'CREATE', object: { type: 'text', text: old }, user: null }
+  const controller = controllers.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
+  return {
+    ...question,
+    operation: 'UPDATE',
+    ...(controller === 'job-controller' && { isPatch: true }),
+    old,
+    object: {
+      type: 'text',
+      text: JSON.stringify({ ...object, metadata: { ...object.metadata, finalizers: [] } }),
+    },
+    user: { username: `system:serviceaccount:kube-system:${controller}`, groups: [] },
+  }
+}
+
+function summarize({ status, steps }: Trace): StalledTrace {
+  const matches = steps.filter(({ phase, outcome, webhook }) =>
+    webhook === undefined
+      ? phase === 'mutatingPolicy' && outcome === 'mutated'
+      : outcome !== 'notMatched' && outcome !== 'skipped',
+  )
+  return {
+    denial: status?.message ?? '',
+    matches: matches.map(({ kind, name, webhook = '' }) => ({ kind, name, webhook })),
+  }
+}

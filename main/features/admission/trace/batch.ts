@@ -1,0 +1,130 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { RegoQuery } from '#shared/admission/engines/model.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { type Fields, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import type { AdmissionWorker } from './admissionWorker.ts'
+import { BatchState } from './batchState.ts'
+import { maskTrace } from './mask.ts'
+import { openSession, requireTrace, settled, type TraceSetup } from './runTrace.ts'
+import { withSize } from './size.ts'
+import type { Traced, TraceSession } from './traceSession.ts'
+
+export interface BatchOptions {
+  readonly thread: AdmissionWorker
+  readonly signal: AbortSignal
+  /** The objects are admitted workloads, and only their Pods are traced. */
+  readonly isPodOnly?: boolean
+  /** A fixed time for all requests. */
+  readonly now?: number
+}
+
+const earlierAssumption =
+  'Earlier documents in the input are assumed to be applied and in effect, unless they are denied.'
+
+/** Traces requests one after another. They share their watches, and each sees the objects added before it. */
+export class TraceBatch {
+  readonly #setup: TraceSetup
+  readonly #api: ApiClient
+  readonly #options: BatchOptions
+  readonly #state = new BatchState()
+  #tracing: TraceSession | null = null
+  #onChange: () => void = () => undefined
+  /** The latest result, without masking. */
+  #latest: Traced | null = null
+  #hasEarlier = false
+
+  constructor(setup: TraceSetup, api: ApiClient, options: BatchOptions) {
+    this.#setup = setup
+    this.#api = api
+    this.#options = options
+  }
+
+  /** Resources that earlier CRDs define. */
+  get resources(): readonly ResourceInfo[] {
+    return this.#state.resources
+  }
+
+  /**
+   * @param object the parsed text of the question, which saves parsing it again
+   * @throws AppError if the request cannot be built or its data cannot be loaded in time
+   */
+  async trace(question: TraceQuestion, object?: Fields): Promise<Traced> {
+    const { signal, ...options } = this.#options
+    const onChange = (): void => this.#onChange()
+    const isFirst = this.#tracing === null
+    this.#onChange = () => undefined
+    this.#tracing ??= openSession(this.#setup, this.#api, question, {
+      ...options,
+      dryRun: false,
+      batch: this.#state,
+      onChange,
+    })
+    const tracing = this.#tracing
+    if (object !== undefined) tracing.setParsed(question, object)
+    if (!isFirst) tracing.ask(question)
+    const subscribe = (listener: () => void): void => {
+      this.#onChange = listener
+    }
+    const traced = requireTrace(await settled(tracing, subscribe, this.#setup.clock, signal))
+    this.#latest = traced
+    const sized = withSize(traced.trace, traced.request)
+    const trace = this.#hasEarlier
+      ? { ...sized, assumptions: [...sized.assumptions, earlierAssumption] }
+      : sized
+    return { ...traced, trace: maskTrace(trace, tracing.heldSecrets(), this.#setup.maskSecret) }
+  }
+
+  /** Later requests see the object of the latest request as stored, and its share of quotas as used. */
+  accept(): void {
+    if (this.#latest === null || !storesObject(this.#latest.request)) return
+    const { objects, steps } = this.#latest.trace
+    for (const object of [objects.at(-1), ...steps.map(step => step.chargedQuota)])
+      this.add(object as unknown as KubeObject | undefined)
+  }
+
+  /** Later requests see this object as stored. */
+  add(object: KubeObject | undefined): void {
+    if (object === undefined || textAt(object, 'metadata', 'name') === '') return
+    this.#state.add(object)
+    this.#hasEarlier = true
+  }
+
+  close(): void {
+    this.#tracing?.close()
+  }
+}
+
+/**
+ * Runs a series of traces with one opa process for each template instead of each request. The first pass only
+ * collects the Rego queries. If there are any, their answers are cached and `traceAll` runs again.
+ */
+export async function traceSeries<Result>(
+  setup: TraceSetup,
+  api: ApiClient,
+  options: BatchOptions,
+  traceAll: (batch: TraceBatch) => Promise<Result>,
+): Promise<Result> {
+  // Objects contain timestamps, so both passes need the same time to produce the same queries.
+  const now = setup.clock.now()
+  const pass = (own: TraceSetup): Promise<Result> => {
+    const batch = new TraceBatch(own, api, { ...options, now })
+    return traceAll(batch).finally(() => batch.close())
+  }
+  const queries: RegoQuery[] = []
+  let hasRego = false
+  const evaluate = async (asked: readonly RegoQuery[]) => {
+    hasRego = true
+    // An inventory is large and can change with each document, so those queries are left to the second pass.
+    queries.push(...asked.filter(({ inventory }) => inventory === '{}'))
+    return new Map()
+  }
+  const first = await pass({ ...setup, opa: { evaluate } })
+  if (!hasRego) return first
+  await setup.opa?.evaluate(queries, options.signal)
+  return pass(setup)
+}
+
+function storesObject({ operation, subresource, isObjectKnown }: TraceRequest): boolean {
+  return (operation === 'CREATE' || operation === 'UPDATE') && subresource === '' && isObjectKnown
+}

@@ -1,0 +1,59 @@
+import { LRUCache } from 'lru-cache'
+import type { Dependency } from '#shared/apiserver/request/types.ts'
+import type { KubeObject, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { resourcesDefinedBy } from './earlierObjects.ts'
+import { dependencyKey } from './keys.ts'
+import type { StateUpdate } from './messages.ts'
+
+/** Limits the watches that a batch keeps open for later requests. */
+const maxRetained = 100
+
+/** What the requests of a batch share: the earlier objects, and the dependencies that stay loaded. */
+export class BatchState {
+  readonly #objects: KubeObject[] = []
+  readonly #resources: ResourceInfo[] = []
+  readonly #retained = new LRUCache<string, Dependency>({ max: maxRetained })
+  #loaded: ReadonlyMap<string, Dependency> = new Map()
+  #sent = { generation: 0, count: 0 }
+
+  /** Resources that earlier CRDs define. */
+  get resources(): readonly ResourceInfo[] {
+    return this.#resources
+  }
+
+  find({ group, version, resource }: Resource): ResourceInfo | null {
+    const isSame = (info: Resource): boolean =>
+      info.group === group && info.version === version && info.resource === resource
+    return this.#resources.findLast(isSame) ?? null
+  }
+
+  add(object: KubeObject): void {
+    this.#objects.push(object)
+    this.#resources.push(...resourcesDefinedBy(object))
+  }
+
+  secrets(): readonly KubeObject[] {
+    return this.#objects.filter(({ kind }) => kind === 'Secret')
+  }
+
+  /** The objects that this generation of the worker has not received yet. */
+  updates(generation: number): readonly StateUpdate[] {
+    const from = this.#sent.generation === generation ? this.#sent.count : 0
+    this.#sent = { generation, count: this.#objects.length }
+    return this.#objects.slice(from).map(object => ({ type: 'earlier', object }))
+  }
+
+  /** Keeps the dependencies of a finished trace loaded. */
+  retain(wishes: readonly Dependency[]): void {
+    for (const wish of wishes) this.#retained.set(dependencyKey(wish), wish)
+  }
+
+  /** The given and the retained dependencies. Null if exactly those are loaded already. */
+  toLoad(wishes: readonly Dependency[]): readonly Dependency[] | null {
+    const all = new Map(this.#retained.entries())
+    for (const wish of wishes) all.set(dependencyKey(wish), wish)
+    if (all.size === this.#loaded.size && [...all.keys()].every(key => this.#loaded.has(key))) return null
+    this.#loaded = all
+    return [...all.values()]
+  }
+}

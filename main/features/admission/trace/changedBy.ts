@@ -1,0 +1,73 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { originTitle } from '#shared/admission/trace/children.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { changesOf, compare } from '#shared/diff/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
+import type { Traces } from './handlers.ts'
+import { differingFields, mayHaveChanged } from './observe.ts'
+
+/** A field that admission changes. `by` is null if the responsible step is unknown. */
+interface FieldChange {
+  readonly field: string
+  readonly by: string | null
+}
+
+interface Write {
+  readonly ref: ObjectRef
+  /** The submitted object. `old` is the existing one, and `stored` is the result of the dry run. */
+  readonly object: KubeObject
+  readonly old: KubeObject | null
+  readonly stored: KubeObject
+}
+
+/** Fields that the API server allocates for Services and Jobs after admission. */
+const allocated = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
+
+/** The fields that admission changes in a write. @throws AppError */
+export async function changedByAdmission(
+  traces: Traces,
+  api: ApiClient,
+  { object, old, stored, ref }: Write,
+  signal: AbortSignal,
+): Promise<readonly FieldChange[]> {
+  const question: TraceQuestion = {
+    operation: old === null ? 'CREATE' : 'UPDATE',
+    ...{ resource: ref.resource, subresource: '', namespace: ref.namespace, name: ref.name },
+    object: { type: 'text', text: JSON.stringify(object) },
+    ...(old === null ? {} : { old: JSON.stringify(old) }),
+    user: null,
+    assumeWebhooks: 'unknown',
+  }
+  const { trace } = await traces.trace(api, question, signal)
+  return [...predictedChanges(trace), ...otherChanges(trace, stored)]
+}
+
+function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
+  return steps.flatMap(step => {
+    const { change, phase } = step
+    // Defaults are not attributed to admission.
+    if (change === undefined || phase === 'schema') return []
+    return changesOf(compare(objects[change.before], objects[change.after])).map(({ path }) => ({
+      field: formatPath(path),
+      by: nameOf(step),
+    }))
+  })
+}
+
+/** Changes that defaults and policies do not explain are attributed to the called webhooks. */
+function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
+  const by = [...new Set(steps.filter(mayHaveChanged).map(nameOf))].join(' or ') || null
+  return differingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
+    .filter(field => !allocated.test(field))
+    .map(field => ({ field, by }))
+}
+
+function nameOf({ phase, kind, name, webhook, children = [] }: TraceStep): string {
+  const rules = children.flatMap(({ outcome, origin }) =>
+    origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? originTitle(origin) : [],
+  )
+  if (rules.length > 0) return `policy ${rules.join(' or ')}`
+  if (webhook !== undefined) return `webhook ${webhook}`
+  return `${phase === 'mutatingPolicy' ? 'policy' : kind} ${name}`.trim()
+}

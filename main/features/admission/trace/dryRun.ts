@@ -1,0 +1,137 @@
+import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
+import { type ApiRequest, dryRunDeleteBody } from '#main/cluster/session/index.ts'
+import { whoRefused } from '#shared/admission/trace/attribution.ts'
+import { findDenials } from '#shared/admission/trace/denials.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { isMapping, type JsonObject } from '#shared/kube/index.ts'
+import { assertDryRunSupported, unsupportedDryRun } from './dryRunSupport.ts'
+
+/** The API server's response to a dry run. */
+export interface Observation {
+  readonly allowed: boolean
+  /** The HTTP status code. */
+  readonly code: number
+  readonly reason: string
+  readonly message: string
+  readonly causes: readonly string[]
+  readonly warnings: readonly string[]
+  /** The object as it would be stored. Null if the response has none. */
+  readonly object: JsonObject | null
+  /** Milliseconds. */
+  readonly took: number
+}
+
+const fieldManager = 'gatehouse'
+
+/**
+ * Sends a server dry run, which goes through all of admission and stores nothing.
+ * @param user the user to impersonate, or null
+ * @throws AppError if the server is unreachable, impersonation is forbidden, or dry run is unsupported
+ */
+export async function dryRun(
+  api: ApiClient,
+  request: TraceRequest,
+  user: TraceQuestion['user'],
+  signal: AbortSignal,
+): Promise<Observation> {
+  const sent = requestOf(request, user, signal)
+  await assertDryRunSupported(
+    api,
+    sent.method,
+    { ...request.resource, subresource: request.subresource },
+    signal,
+  )
+  const began = performance.now()
+  try {
+    const response = await api.session.request(sent)
+    const body: unknown = await response.json()
+    return {
+      allowed: true,
+      code: response.status,
+      reason: '',
+      message: '',
+      causes: [],
+      warnings: response.warnings,
+      object: isStatus(body) ? null : asObject(body),
+      took: performance.now() - began,
+    }
+  } catch (error) {
+    if (!isAppError(error)) throw error
+    if (user !== null && isImpersonationRefused(error.body))
+      throw new AppError({
+        ...error.body,
+        message: `No permission to impersonate ${user.username}: ${error.body.message}`,
+      })
+    return refused(error, performance.now() - began)
+  }
+}
+
+export const isTimeout = (message: string): boolean =>
+  findDenials(message)[0]?.who.failure?.type === 'timeout'
+
+/**
+ * A server error is an admission result only if it is a timeout or names a step, such as a failing webhook.
+ * @throws AppError for any other failure
+ */
+function refused(error: AppError, took: number): Observation {
+  const { status = 0, reason = '', message, causes = [], warnings = [], kind } = error.body
+  if (status < 400 || kind === 'loginNeeded' || kind === 'throttled') throw error
+  if (status >= 500 && whoRefused(message, status) === null && !isTimeout(message)) throw error
+  return { allowed: false, code: status, reason, message, causes, warnings, object: null, took }
+}
+
+function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: AbortSignal): ApiRequest {
+  const { resource, subresource, namespace, name, operation, object } = request
+  if (operation === 'CONNECT') throw unsupportedDryRun('CONNECT requests do not support dry run.')
+  if (request.verb === 'patch')
+    throw unsupportedDryRun(
+      'Cannot dry-run a patch because the input is the patched object, not the patch itself. Use the update operation instead.',
+    )
+  if (!request.isObjectKnown)
+    throw unsupportedDryRun('A dry run needs an object, but only a kind is selected.')
+  const isPost = request.verb === 'create'
+  const isNamespace = resource.group === '' && resource.resource === 'namespaces'
+  const place = {
+    ...(namespace === '' || isNamespace ? {} : { namespace }),
+    ...(isPost && subresource === '' ? {} : { name }),
+    ...(subresource === '' ? {} : { subresource }),
+  }
+  const body = operation === 'DELETE' ? dryRunDeleteBody : object === null ? null : JSON.stringify(object)
+  return {
+    method: operation === 'DELETE' ? 'DELETE' : isPost ? 'POST' : 'PUT',
+    path: resourcePath(resource, place),
+    query: { dryRun: 'All', fieldManager: operation === 'DELETE' ? undefined : fieldManager },
+    accept: 'application/json',
+    ...(body === null ? {} : { contentType: 'application/json', body }),
+    ...(user === null ? {} : { headers: impersonation(user) }),
+    purpose: `dry-run ${request.verb} of ${resource.resource}${name === '' ? '' : ` ${name}`}`,
+    signal,
+  }
+}
+
+/** Headers are sent as bytes, and the API server decodes them as UTF-8. */
+function impersonation({
+  username,
+  groups,
+}: NonNullable<TraceQuestion['user']>): NonNullable<ApiRequest['headers']> {
+  const bytes = (text: string): string => Buffer.from(text, 'utf8').toString('latin1')
+  return {
+    'impersonate-user': bytes(username),
+    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.map(bytes) }),
+  }
+}
+
+function isImpersonationRefused({ status, message }: AppErrorBody): boolean {
+  // With constrained impersonation, the verb is for example impersonate-on:serviceaccount:create.
+  return status === 403 && /cannot impersonate\S* resource/.test(message)
+}
+
+function isStatus(body: unknown): boolean {
+  return isMapping(body) && body.kind === 'Status' && body.apiVersion === 'v1'
+}
+
+function asObject(body: unknown): JsonObject | null {
+  return isMapping(body) ? (body as unknown as JsonObject) : null
+}

@@ -1,0 +1,107 @@
+import { defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
+import {
+  at,
+  isSet,
+  type Known,
+  type KubeObject,
+  listAt,
+  parseApiVersion,
+  type ResourceInfo,
+  textAt,
+  type WantedObjects,
+} from '#shared/kube/index.ts'
+import { wantedKey } from './keys.ts'
+
+interface ObjectsOfKind {
+  /** By `namespace/name`. */
+  readonly objects: Map<string, KubeObject>
+  /** Merged query results, valid while the cluster's result stays the same. */
+  readonly merged: Map<string, { readonly cluster: Known; readonly known: Known }>
+}
+
+const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`
+
+/** Marks a quota that has the cluster's usage already, so that later charges are kept. */
+const takenOver = 'usage-taken-over'
+
+/** A quota from the input takes over the usage of the quota that it replaces. */
+function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): KubeObject {
+  if (object.kind !== 'ResourceQuota') return object
+  const stored = cluster.find(item => keyOf(item) === keyOf(object))
+  if (stored === undefined || object.metadata.uid === takenOver) return object
+  return reconciled({ ...object, metadata: { ...object.metadata, uid: takenOver }, status: stored.status })
+}
+
+/** Objects from earlier documents of the input. They replace or add to the objects of the cluster. */
+export class EarlierObjects {
+  readonly #byKind = new Map<string, ObjectsOfKind>()
+
+  add(object: KubeObject): void {
+    // Compiled policies are cached by version, and this object is not the version that the cluster has.
+    const { resourceVersion: _version, ...metadata } = object.metadata
+    const key = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
+    const ofKind = this.#byKind.get(key) ?? { objects: new Map(), merged: new Map() }
+    this.#byKind.set(key, ofKind)
+    ofKind.objects.set(keyOf(object), reconciled({ ...object, metadata }))
+    ofKind.merged.clear()
+  }
+
+  /** The result of a query. `readCluster` is not called if an earlier document is the whole answer. */
+  read(wanted: WantedObjects, readCluster: () => Known): Known {
+    const { group, kind, namespace, name } = wanted
+    const ofKind = this.#byKind.get(`${group}/${kind}`)
+    const named = ofKind?.objects.get(`${namespace}/${name}`)
+    // Secret values are masked only in traces that have Secrets among their dependencies.
+    if (kind === 'Secret') readCluster()
+    if (named !== undefined) return { state: 'known', staleSince: null, items: [named] }
+    const cluster = readCluster()
+    if (group === '' && kind === 'ServiceAccount' && name === 'default')
+      return this.#withDefault(cluster, namespace)
+    if (ofKind === undefined || name !== '') return cluster
+    if (cluster.state === 'loading' || cluster.state === 'unreadable') return cluster
+    const cached = ofKind.merged.get(wantedKey(wanted))
+    if (cached?.cluster === cluster) return cached.known
+    const base =
+      cluster.state === 'known' ? cluster : ({ state: 'known', staleSince: null, items: [] } as const)
+    const items = [
+      ...base.items.filter(item => !ofKind.objects.has(keyOf(item))),
+      ...[...ofKind.objects.values()]
+        .filter(item => namespace === '' || item.metadata.namespace === namespace)
+        .map(item => withClusterUsage(item, base.items)),
+    ].sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
+    const known = { ...base, items }
+    ofKind.merged.set(wantedKey(wanted), { cluster, known })
+    return known
+  }
+
+  /** A new namespace gets its default ServiceAccount. */
+  #withDefault(cluster: Known, namespace: string): Known {
+    const isNew = this.#byKind.get('/Namespace')?.objects.has(`/${namespace}`) === true
+    if (!isNew || cluster.state !== 'known' || cluster.items.length > 0) return cluster
+    return { state: 'known', staleSince: null, items: [defaultServiceAccount(namespace)] }
+  }
+}
+
+/** The resources that the API server would serve for a CRD. Empty for any other object. */
+export function resourcesDefinedBy(object: KubeObject): readonly ResourceInfo[] {
+  if (object.apiVersion !== 'apiextensions.k8s.io/v1' || object.kind !== 'CustomResourceDefinition') return []
+  const names = at(object, 'spec', 'names')
+  const kind = textAt(names, 'kind')
+  return listAt(object, 'spec', 'versions')
+    .filter(version => at(version, 'served') === true)
+    .map((version, index) => ({
+      group: textAt(object, 'spec', 'group'),
+      version: textAt(version, 'name'),
+      resource: textAt(names, 'plural'),
+      kind,
+      singular: textAt(names, 'singular'),
+      shortNames: [],
+      categories: [],
+      namespaced: textAt(object, 'spec', 'scope') === 'Namespaced',
+      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
+      preferred: index === 0,
+      subresources: ['status', 'scale']
+        .filter(name => isSet(version, 'subresources', name))
+        .map(name => ({ name, kind: name === 'scale' ? 'Scale' : kind, verbs: ['get', 'patch', 'update'] })),
+    }))
+}

@@ -1,0 +1,36 @@
+import type { Dependency } from '#shared/apiserver/request/types.ts'
+import type { GroupVersionKind, WantedObjects } from '#shared/kube/index.ts'
+
+let worlds = 0
+
+/** A unique key for a cluster state in the worker. States of one context share their compiled policies. */
+export function newStateKey(context: string): string {
+  return `${++worlds}\n${context}`
+}
+
+/** The context of a state key. */
+export function contextOf(world: string): string {
+  return world.slice(world.indexOf('\n') + 1)
+}
+
+/** The key of a set of objects, in the main thread and in the worker. */
+export function wantedKey({ group, version, kind, namespace, name }: WantedObjects): string {
+  return JSON.stringify([group, version, kind, namespace, name])
+}
+
+export function kindKey({ group, version, kind }: GroupVersionKind): string {
+  return JSON.stringify([group, version, kind])
+}
+
+export function dependencyKey(dependency: Dependency): string {
+  switch (dependency.type) {
+    case 'objects':
+      return `objects ${wantedKey(dependency.wanted)}`
+    case 'schema':
+      return `schema ${kindKey(dependency.kind)}`
+    case 'authorization': {
+      const { subject, ...rest } = dependency.question
+      return `authorization ${JSON.stringify([rest, { ...subject, extra: [...(subject.extra ?? [])] }])}`
+    }
+  }
+}

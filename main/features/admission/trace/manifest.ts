@@ -1,0 +1,56 @@
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Fields } from '#shared/kube/index.ts'
+import { readObjects } from '#shared/manifest/objects.ts'
+
+/** An object with its first line, from 1. */
+export interface ManifestObject {
+  readonly object: Fields
+  readonly line: number
+}
+
+/** Why a manifest is invalid. Lines and columns start at 1. */
+export interface Unreadable {
+  readonly error: AppErrorBody
+  readonly line?: number
+  readonly column?: number
+  /** The invalid field, e.g. `metadata.namespace`. */
+  readonly field?: string
+}
+
+export type Manifest =
+  | { readonly type: 'objects'; readonly objects: readonly ManifestObject[] }
+  | { readonly type: 'invalid'; readonly problem: Unreadable }
+
+/** The result of `readObjects` in the form that traces and audits report. */
+export function readManifest(text: string): Manifest {
+  const read = readObjects(text)
+  if (read.ok) return { type: 'objects', objects: read.objects.map(({ object, line }) => ({ object, line })) }
+  const { message, line, column } = read
+  return { type: 'invalid', problem: { error: { kind: 'invalid', message }, line, column } }
+}
+
+/** The only object of a manifest. Zero or several objects are an error. */
+export function oneObject(
+  manifest: Manifest,
+): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
+  if (manifest.type === 'invalid') return manifest
+  const [first, second] = manifest.objects
+  if (first === undefined) return invalid('The input contains no object.')
+  if (second !== undefined)
+    return {
+      type: 'invalid',
+      problem: {
+        error: {
+          kind: 'invalid',
+          message: `The input contains ${manifest.objects.length} objects, but a request needs exactly one.`,
+        },
+        line: second.line,
+        column: 1,
+      },
+    }
+  return { type: 'object', ...first }
+}
+
+function invalid(message: string): Extract<Manifest, { type: 'invalid' }> {
+  return { type: 'invalid', problem: { error: { kind: 'invalid', message } } }
+}

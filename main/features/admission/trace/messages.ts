@@ -1,0 +1,132 @@
+import type { RegoAnswer, RegoQuery } from '#shared/admission/engines/model.ts'
+import type {
+  AssumeWebhooks,
+  Dependency,
+  SchemaKnown,
+  Trace,
+  TraceRequest,
+} from '#shared/apiserver/request/types.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { AuditFile, Scratch, ScratchAnswer } from '#shared/ipc/index.ts'
+import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { AuditedObject, AuditFinding, AuditRemarks, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { AuditProgress, AuditSetup, ObjectId, RegoAnswers } from '../audit/messages.ts'
+import type { FindingAnswers, FindingJob } from '../findings/messages.ts'
+import type { Manifest } from './manifest.ts'
+import type { OutlinedTexts } from './outline.ts'
+
+/** An incremental update of a cluster state in the worker. */
+export type StateUpdate =
+  | {
+      readonly type: 'served'
+      readonly resources: readonly ResourceInfo[]
+      readonly failedGroups: readonly string[]
+      readonly isPartial: boolean
+      readonly isComplete?: boolean
+    }
+  | {
+      readonly type: 'objects'
+      /** `wantedKey`. */
+      readonly key: string
+      readonly state: ObjectsState
+      /** New and changed objects by `namespace/name`. */
+      readonly put: readonly (readonly [string, KubeObject])[]
+      readonly removed: readonly string[]
+    }
+  /** An object from an earlier document, which later requests see as stored. */
+  | { readonly type: 'earlier'; readonly object: KubeObject }
+  /** By `kindKey`. */
+  | { readonly type: 'schema'; readonly key: string; readonly known: SchemaKnown }
+  | {
+      readonly type: 'authorization'
+      readonly question: AuthorizationQuestion
+      /** Null withdraws an earlier answer. */
+      readonly answer: AuthorizationAnswer | null
+    }
+
+/** `Known` without its items. */
+export type ObjectsState =
+  | { readonly state: 'known'; readonly staleSince: number | null; readonly partial?: AppErrorBody }
+  | { readonly state: 'loading' }
+  | { readonly state: 'notServed' }
+  | { readonly state: 'unreadable'; readonly error: AppErrorBody }
+
+/** A job for the admission worker. */
+export type Job =
+  | {
+      readonly type: 'parse'
+      readonly text: string
+      /** Returns only the identity of the objects. Their content stays in the worker. */
+      readonly isOutline?: boolean
+    }
+  | {
+      readonly type: 'trace'
+      readonly request: TraceRequest
+      /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
+      readonly texts?: OutlinedTexts
+      /** Returns large objects as JSON text. */
+      readonly isForPage?: boolean
+      /** The request's object is an admitted workload. The answer is the trace of its Pod. */
+      readonly isPodOnly?: boolean
+      readonly minor: number
+      /** Milliseconds since the epoch. */
+      readonly now: number
+      readonly assumeWebhooks: AssumeWebhooks
+      /** Answers to the `queries` of an earlier run of the same job, by key. */
+      readonly rego?: ReadonlyMap<string, RegoAnswer>
+    }
+  | {
+      readonly type: 'evaluate'
+      readonly scratch: Scratch
+      readonly request: TraceRequest
+      readonly texts?: OutlinedTexts
+      readonly minor: number
+      readonly now: number
+    }
+  | { readonly type: 'auditFindings'; readonly start: number }
+  | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
+  | { readonly type: 'beginAudit'; readonly setup: AuditSetup }
+  | {
+      readonly type: 'audit'
+      readonly rego: RegoAnswers
+      /** In a review, the top-level owner of each object. */
+      readonly owners: readonly AuditedObject[]
+      readonly objects: readonly KubeObject[]
+      /** No more state will arrive. */
+      readonly isFinal: boolean
+    }
+  | {
+      readonly type: 'exportAudit'
+      readonly format: 'csv' | 'json' | 'sarif'
+      readonly remarks: AuditRemarks
+    }
+  | FindingJob
+  | { readonly type: 'findings'; readonly jobs: readonly FindingJob[] }
+
+export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
+
+/** The data that a computation read, and the part of it that was not loaded. */
+export interface Dependencies {
+  readonly asked: readonly Dependency[]
+  readonly missing: readonly Dependency[]
+}
+
+export interface Answers extends FindingAnswers {
+  readonly findings: readonly FindingAnswers[FindingJob['type']][]
+  readonly parse: Manifest
+  readonly trace: Dependencies & {
+    readonly trace: Trace
+    /** `trace.objects` as JSON. If set, `trace.objects` is empty. */
+    readonly objectsText?: string
+    readonly took: number
+    /** Rego that must run before the trace is complete. */
+    readonly queries: readonly RegoQuery[]
+  }
+  readonly evaluate: Dependencies & { readonly answer: ScratchAnswer }
+  readonly beginAudit: AuditProgress
+  readonly audit: AuditProgress
+  readonly auditFindings: readonly AuditFinding[]
+  readonly auditNotEvaluated: readonly NotEvaluated[]
+  readonly exportAudit: AuditFile
+}

@@ -1,0 +1,107 @@
+/** Attributes a dry run's denial and warnings to the rules behind Kyverno's and Gatekeeper's webhooks. */
+
+import { originTitle } from '#shared/admission/trace/children.ts'
+import { findMentions } from '#shared/admission/trace/mentions.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { Observation } from './dryRun.ts'
+import { observed } from './observedSteps.ts'
+
+type Effect = 'denied' | 'warned'
+
+/** Gatekeeper's messages omit the constraint's kind. Among equal names, the likeliest rule is chosen. */
+function rankOf({ outcome }: TraceStep, effect: Effect): number {
+  return [effect, 'unknown', 'passed', 'skipped'].indexOf(outcome) >>> 0
+}
+
+/** The messages of each rule that the texts name. */
+function messagesByRule(
+  texts: readonly string[],
+  rules: readonly TraceStep[],
+  effect: Effect,
+): ReadonlyMap<TraceStep, readonly string[]> {
+  const messages = new Map<TraceStep, readonly string[]>()
+  for (const text of texts)
+    for (const same of Map.groupBy(findMentions(text, rules), ({ start }) => start).values()) {
+      const [best] = same.toSorted((one, other) => rankOf(one.rule, effect) - rankOf(other.rule, effect))
+      if (best !== undefined) messages.set(best.rule, [...(messages.get(best.rule) ?? []), best.message])
+    }
+  return messages
+}
+
+/** Whether a warning names a rule behind one of the webhooks. */
+export function isRuleWarning(warning: string, { steps }: Trace): boolean {
+  return steps.some(({ children = [] }) => findMentions(warning, children).length > 0)
+}
+
+/** Kyverno's pattern rules report the field as `failed at path /spec/containers/0/image/`. */
+function withPatternPath(step: TraceStep, message: string): TraceStep {
+  const pointer = / failed at path \/(\S+)\//.exec(message)?.[1]
+  if (pointer === undefined) return step
+  const path = pointer.split('/').map(key => (/^\d+$/.test(key) ? Number(key) : key))
+  return { ...step, evidence: [{ field: step.field ?? '', operands: [], paths: [path] }] }
+}
+
+function reported(
+  rule: TraceStep,
+  effect: Effect,
+  messages: readonly string[],
+  differences: string[],
+): TraceStep {
+  if (rule.outcome === effect) return observed(rule, effect, rule.reason)
+  const message = messages.join('\n')
+  if (rule.certainty !== 'unknown' && rule.origin !== undefined)
+    differences.push(`Gatehouse did not predict that ${originTitle(rule.origin)} would fail: ${message}`)
+  return withPatternPath(observed(rule, effect, message), message)
+}
+
+/** A rule that the response does not name. An ignored call failure or an audit-only rule leaves no evidence. */
+function unreported(rule: TraceStep, webhook: TraceStep): TraceStep {
+  if (webhook.isNotReached) return rule.outcome === 'notMatched' ? rule : { ...rule, isNotReached: true }
+  if (rule.outcome === 'warned' && webhook.certainty === 'observed')
+    return {
+      ...rule,
+      certainty: 'unknown',
+      reason: `The dry run did not return the predicted warning: ${rule.reason}`,
+    }
+  const hasResponded =
+    webhook.certainty === 'observed' &&
+    (webhook.outcome === 'denied' ? webhook.status?.code !== 500 : webhook.failurePolicy !== 'Ignore')
+  if (rule.outcome === 'denied' && webhook.certainty === 'observed' && !hasResponded)
+    return {
+      ...rule,
+      outcome: 'unknown',
+      certainty: 'unknown',
+      reason: `The dry run did not return the predicted denial: ${rule.reason}`,
+    }
+  const couldDeny =
+    rule.outcome === 'denied' || (rule.outcome === 'unknown' && rule.actions?.join() === 'Deny')
+  return hasResponded && couldDeny ? observed(rule, 'passed', 'The rule did not deny the dry run.') : rule
+}
+
+export function withObservedRules(
+  steps: readonly TraceStep[],
+  { warnings }: Observation,
+  differences: string[],
+): readonly TraceStep[] {
+  const warned = messagesByRule(
+    warnings,
+    steps.flatMap(({ children = [] }) => children),
+    'warned',
+  )
+  return steps.map(step => {
+    if (step.children === undefined) return step
+    const isDenier = step.outcome === 'denied' && step.certainty === 'observed'
+    const denied = messagesByRule(isDenier ? [step.status?.message ?? ''] : [], step.children, 'denied')
+    const children = step.children.map(rule => {
+      const messages = denied.get(rule) ?? warned.get(rule)
+      if (messages === undefined) return unreported(rule, step)
+      return reported(rule, denied.has(rule) ? 'denied' : 'warned', messages, differences)
+    })
+    const names = [...denied.keys()].flatMap(({ origin }) => (origin ? originTitle(origin) : []))
+    if (names.length > 0)
+      return { ...step, children, reason: `The dry run was denied by ${names.join(', ')}.` }
+    if (step.certainty !== 'observed' || !['passed', 'warned'].includes(step.outcome))
+      return { ...step, children }
+    return { ...step, children, outcome: step.children.some(rule => warned.has(rule)) ? 'warned' : 'passed' }
+  })
+}

@@ -1,0 +1,58 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { podCause, podOutlook } from '#shared/admission/trace/headline.ts'
+import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { PodPreview } from '#shared/ipc/index.ts'
+import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import type { Traces } from './handlers.ts'
+
+interface Written {
+  readonly ref: ObjectRef
+  readonly object: KubeObject
+}
+
+/**
+ * Predicts what admission does with the Pods of the workloads among `objects`, once all of them are stored.
+ * @returns one entry for each object; null for those that are not workloads
+ */
+export async function previewPods(
+  traces: Traces,
+  api: ApiClient,
+  objects: readonly Written[],
+  signal: AbortSignal,
+): Promise<readonly (PodPreview | null)[]> {
+  const batch = traces.batch(api, { signal, isPodOnly: true })
+  const isWorkload = ({ object }: Written): boolean => workloadTemplate(object) !== undefined
+  let outage: PodPreview | null = null
+  const preview = async ({ ref, object }: Written): Promise<PodPreview> => {
+    const text = JSON.stringify(object)
+    try {
+      const { trace } = await batch.trace(
+        {
+          ...ref,
+          operation: 'CREATE',
+          subresource: '',
+          object: { type: 'text', text },
+          user: null,
+          assumeWebhooks: 'unknown',
+        },
+        object,
+      )
+      return { outlook: podOutlook(trace), cause: podCause(trace) }
+    } catch (error) {
+      if (!isAppError(error) || signal.aborted) throw error
+      const unknown = { outlook: 'unknown', cause: error.body.message } as const
+      // Do not wait for the same timeout again.
+      if (error.body.kind === 'unreachable') outage = unknown
+      return unknown
+    }
+  }
+  try {
+    for (const each of objects) if (!isWorkload(each)) batch.add(each.object)
+    const previews: (PodPreview | null)[] = []
+    for (const each of objects) previews.push(isWorkload(each) ? (outage ?? (await preview(each))) : null)
+    return previews
+  } finally {
+    batch.close()
+  }
+}

@@ -1,0 +1,136 @@
+/** Turns a trace into a self-contained PolicyTest. */
+
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { readEngines } from '#shared/admission/engines/engine.ts'
+import { causeOfStep, withChildren } from '#shared/admission/trace/children.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
+import { writePolicyTest } from '#shared/policy/tests/save.ts'
+import type { AdmissionWorker } from './admissionWorker.ts'
+import { wantedKey } from './keys.ts'
+import { holdsCredential } from './mask.ts'
+import { requireTrace, runOnce, type TraceSetup } from './runTrace.ts'
+import type { LoadedObjects, Traced } from './traceSession.ts'
+
+const cannotSave = (why: string): AppError =>
+  new AppError({ kind: 'invalid', message: `Cannot save the test. ${why}` })
+
+const isInvolved = ({ outcome, isNotReached }: TraceStep): boolean =>
+  outcome !== 'notMatched' && !isNotReached
+
+const isKyverno = (deployment: KubeObject): boolean => identityOf(deployment).name.includes('kyverno')
+
+/** The step that denies the request. @throws AppError if a test could not reproduce the verdict */
+function denialOf({ verdict, steps, gaps }: Trace): TraceStep | undefined {
+  const reached = withChildren(steps).filter(isInvolved)
+  const denial = reached.find(({ outcome, certainty }) => outcome === 'denied' && certainty !== 'unknown')
+  const open = reached.find(
+    ({ outcome, phase }) => outcome === 'unknown' && (denial === undefined || phase === 'mutatingPolicy'),
+  )
+  if (open !== undefined)
+    throw cannotSave(`The result of ${open.name || open.kind} cannot be computed without a cluster.`)
+  if (verdict !== 'allowed' && verdict !== 'denied')
+    throw cannotSave(gaps[0]?.message ?? 'The verdict is unknown.')
+  const cause = denial && causeOfStep(denial)
+  if (cause !== undefined && (cause.phase === 'authorization' || cause.webhook !== undefined))
+    throw cannotSave(`Policy tests do not cover authorization or webhook calls. ${cause.reason}`)
+  return cause
+}
+
+/** The policies that take part in the request, and the other objects that the trace read. */
+function objectsOf(
+  { trace }: Traced,
+  loaded: readonly LoadedObjects[],
+  api: ApiClient,
+): readonly KubeObject[] {
+  const byKey = new Map(loaded.map(({ wanted, known }) => [wantedKey(wanted), known]))
+  const { policies } = readEngines({
+    served: { resources: api.discovery.get().resources, failedGroups: new Set() },
+    objects: wanted => byKey.get(wantedKey(wanted)) ?? { state: 'loading' },
+  })
+  const involved = new Set<string>()
+  for (const { kind, name, binding, origin } of withChildren(trace.steps).filter(isInvolved)) {
+    if (kind.endsWith('WebhookConfiguration')) continue
+    // A generated native policy is replaced by its source.
+    if (origin === undefined) involved.add(`${kind}//${name}`).add(`${kind}Binding//${binding}`)
+    else
+      involved
+        .add(`${origin.kind}/${origin.namespace}/${origin.name}`)
+        .add(`${origin.constraint?.kind}//${origin.constraint?.name}`)
+  }
+  for (const { kind, ref, exceptions } of policies)
+    if (involved.has(`${kind}/${ref.namespace}/${ref.name}`))
+      for (const each of exceptions.filter(({ isEnabled }) => isEnabled !== false))
+        involved.add(`${each.kind}/${each.ref.namespace}/${each.ref.name}`)
+  const objects = loaded.flatMap(({ wanted: { group, kind }, known }) => {
+    // The trace reads Kyverno's Deployment for its flags, and RBAC for authorization.
+    if (group === 'rbac.authorization.k8s.io' || (kind === 'Deployment' && itemsOf(known).some(isKyverno)))
+      return []
+    const isPolicy =
+      /^(admissionregistration\.k8s\.io|(policies\.)?kyverno\.io|(?!config|syncset)\w+\.gatekeeper\.sh)$/.test(
+        group,
+      )
+    return itemsOf(known)
+      .map(object => [`${kind}/${identityOf(object).namespace}/${identityOf(object).name}`, object] as const)
+      .filter(([key]) => !isPolicy || involved.has(key))
+  })
+  return [...new Map(objects).values()]
+}
+
+/** A custom resource needs its CRD. Built-in kinds have none. */
+async function definitionOf(
+  { info }: Traced,
+  api: ApiClient,
+  signal: AbortSignal,
+): Promise<readonly KubeObject[]> {
+  if (!info.group.includes('.')) return []
+  const resource = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
+  try {
+    return [await api.get({ resource, namespace: '', name: `${info.resource}.${info.group}` }, signal)]
+  } catch (error) {
+    if (error instanceof AppError && (error.body.kind === 'gone' || info.group.endsWith('.k8s.io'))) return []
+    throw error
+  }
+}
+
+/** The file for a request. Other webhooks are left out, so they count as allowing it. @throws AppError */
+export async function testOf(
+  setup: TraceSetup,
+  api: ApiClient,
+  question: TraceQuestion,
+  options: { readonly thread: AdmissionWorker; readonly signal: AbortSignal },
+): Promise<{ readonly name: string; readonly text: string }> {
+  const allowing = { ...question, assumeWebhooks: 'allow' } as const
+  const { state, held, loaded } = await runOnce(setup, api, allowing, { ...options, dryRun: false })
+  const traced = requireTrace(state)
+  const { request, trace } = traced
+  if (request.kind.kind !== 'Secret' && holdsCredential(request.object))
+    throw cannotSave('The object contains a token.')
+  if (trace.pods?.verdict === 'denied')
+    throw cannotSave(
+      'It would pass although the workload’s Pods are denied. Trace a Pod and save that instead.',
+    )
+  const denial = denialOf(trace)
+  const isPolicy = (step: TraceStep): boolean => step.phase.endsWith('Policy')
+  const subject =
+    denial ?? withChildren(trace.steps).find(step => isPolicy(step) && step.outcome === 'passed')
+  const name = subject?.origin?.constraint?.name ?? subject?.origin?.name ?? subject?.name
+  const [message = ''] = denial !== undefined && isPolicy(denial) ? denial.reason.split('\n') : []
+  const hasSecrets = held.length > 0 || request.kind.kind === 'Secret'
+  const text = writePolicyTest({
+    request,
+    objects: [...(await definitionOf(traced, api, options.signal)), ...objectsOf(traced, loaded, api)],
+    verdict: denial === undefined ? 'allowed' : 'denied',
+    ...(subject !== undefined &&
+      subject.phase !== 'schema' && { policy: isPolicy(subject) ? (name ?? '') : subject.kind }),
+    ...(message !== '' && !hasSecrets && trace.status?.message.includes(message) && { message }),
+  })
+  if (text === null) throw cannotSave('Policy tests need an object, and do not cover subresources.')
+  const file = `${request.kind.kind}-${request.name || 'new'}`
+    .toLowerCase()
+    .replace(/[^\w.-]+/g, '-')
+    .slice(0, 100)
+  return { name: `${file}-test.yaml`, text }
+}

@@ -1,0 +1,89 @@
+import type { Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+
+/** The API server's request size limit in bytes. Source: apiserver, server/config.go, MaxRequestBodyBytes. */
+const maxRequestBytes = 3 * 1024 * 1024
+/** The default etcd request size limit in bytes. Source: etcd, DefaultMaxRequestBytes. */
+const maxEtcdBytes = 1.5 * 1024 * 1024
+/** The data size limit of a ConfigMap or Secret in bytes. Source: core validation, MaxSecretSize. */
+const maxDataBytes = 1024 * 1024
+
+/**
+ * Applies size limits to a trace. An oversized request is denied before it is read. Limits that depend on
+ * the mutated object are reported as assumptions.
+ */
+export function withSize(trace: Trace, { operation, object }: TraceRequest): Trace {
+  if (object === null || (operation !== 'CREATE' && operation !== 'UPDATE')) return trace
+  const bytes = Buffer.byteLength(JSON.stringify(object))
+  if (bytes > maxRequestBytes) {
+    const { pods: _pods, ...own } = trace
+    return unread(own, bytes)
+  }
+  const assumptions = assumptionsOf(object, bytes)
+  return assumptions.length === 0 ? trace : { ...trace, assumptions: [...trace.assumptions, ...assumptions] }
+}
+
+/** Only authorization runs before the body is read. */
+function unread(trace: Trace, bytes: number): Trace {
+  const authorization = trace.steps.filter(({ phase }) => phase === 'authorization')
+  const isOpen = authorization.some(({ outcome }) => outcome !== 'passed')
+  const status = {
+    code: 413,
+    reason: 'RequestEntityTooLarge',
+    message: `Request entity too large: limit is ${maxRequestBytes}`,
+  }
+  if (isOpen)
+    return {
+      ...trace,
+      assumptions: [...trace.assumptions, `${told(bytes)}, so it would be rejected with 413.`],
+    }
+  const refused: TraceStep = {
+    phase: 'schema',
+    kind: 'request size',
+    name: '',
+    round: 0,
+    outcome: 'denied',
+    certainty: 'predicted',
+    reason: `${told(bytes)}.`,
+    status,
+  }
+  const rest = trace.steps.slice(authorization.length).map(step => ({ ...step, isNotReached: true }))
+  return {
+    ...trace,
+    verdict: 'denied',
+    status,
+    steps: [...authorization, refused, ...rest],
+    warnings: [],
+    auditAnnotations: {},
+  }
+}
+
+function told(bytes: number): string {
+  return `The request is ${formatBytes(bytes)} bytes, above the API server’s limit of ${formatBytes(maxRequestBytes)} bytes`
+}
+
+function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
+  const isOfValues = object.apiVersion === 'v1' && (object.kind === 'ConfigMap' || object.kind === 'Secret')
+  const values = isOfValues ? bytesOf(object.data) + bytesOf(object.binaryData) : 0
+  return [
+    ...(values > maxDataBytes
+      ? [
+          `The ${String(object.kind)} data is about ${formatBytes(values)} bytes, above the limit of ${formatBytes(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
+        ]
+      : []),
+    ...(bytes > maxEtcdBytes
+      ? [
+          `The object is ${formatBytes(bytes)} bytes. By default, etcd rejects objects larger than ${formatBytes(maxEtcdBytes)} bytes.`,
+        ]
+      : []),
+  ]
+}
+
+function bytesOf(values: unknown): number {
+  if (typeof values !== 'object' || values === null) return 0
+  return Object.values(values).reduce<number>(
+    (sum, value) => sum + (typeof value === 'string' ? Buffer.byteLength(value) : 0),
+    0,
+  )
+}
+
+const formatBytes = (bytes: number): string => bytes.toLocaleString('en')

@@ -1,0 +1,136 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import { type Clock, once, type Timer, type Unsubscribe } from '#shared/async/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { ViolationScope, ViolationSources } from '#shared/ipc/index.ts'
+import type { OwnerOf } from '#shared/policy/audit/owners.ts'
+import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { Auditing } from '../audit/auditing.ts'
+import type { OpenAudits } from '../audit/openAudits.ts'
+import { OwnerIndex } from '../owners.ts'
+import { Reports, type ReportsState } from './reports.ts'
+import { mergeResults, type Results } from './results.ts'
+
+export interface FeedSetup {
+  readonly watches: Pick<Watches, 'share'>
+  readonly clock: Clock
+  readonly audits: OpenAudits
+}
+
+/** The results at one moment. The functions compute on first use. */
+export interface Snapshot extends Omit<ViolationSources, 'caps'> {
+  readonly audit: Auditing | undefined
+  readonly ownerOf: OwnerOf
+  all(): Results
+  reportedOnly(): Results
+}
+
+interface Audited {
+  readonly findings: readonly AuditFinding[]
+  readonly notEvaluated: readonly NotEvaluated[]
+  readonly gaps: readonly string[]
+  readonly run: string | null
+}
+
+const noAudit: Audited = { findings: [], notEvaluated: [], gaps: [], run: null }
+const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
+const minDebounceMs = 100
+/** Merging and sorting take longer with more results, so they run less often. */
+const resultsPerMs = 20
+
+/** Follows the reports and the audit of a scope, and publishes a snapshot after they change. */
+export class ViolationFeed {
+  readonly #setup: FeedSetup
+  readonly #scope: ViolationScope
+  readonly #publish: (snapshot: Snapshot) => void
+  readonly #reports: Reports
+  readonly #owners: OwnerIndex
+  readonly #unsubscribe: Unsubscribe
+  #timer: Timer | null = null
+  #state: 'idle' | 'refreshing' | 'outdated' | 'closed' = 'idle'
+  #size = 0
+
+  constructor(
+    setup: FeedSetup,
+    api: ApiClient,
+    scope: ViolationScope,
+    publish: (snapshot: Snapshot) => void,
+  ) {
+    this.#setup = setup
+    this.#scope = scope
+    this.#publish = publish
+    const changed = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
+    this.#reports = new Reports({ api, watches: setup.watches, changed }, scope.object?.namespace)
+    this.#owners = new OwnerIndex({ ...setup, api, changed })
+    this.#unsubscribe = setup.audits.revision.subscribe(changed)
+    this.#schedule(0)
+  }
+
+  close(): void {
+    this.#state = 'closed'
+    this.#timer?.cancel()
+    this.#unsubscribe()
+    this.#reports.close()
+    this.#owners.close()
+  }
+
+  #schedule(delayMs: number): void {
+    if (this.#state === 'refreshing') this.#state = 'outdated'
+    if (this.#state === 'idle') this.#timer ??= this.#setup.clock.after(delayMs, () => void this.#refresh())
+  }
+
+  async #refresh(): Promise<void> {
+    this.#timer = null
+    this.#state = 'refreshing'
+    const { audits } = this.#setup
+    const { context, run, object } = this.#scope
+    const audit = run === undefined ? audits.latest(context) : audits.get(run)
+    const audited = audit === undefined ? noAudit : await readAudit(audit, object)
+    // Reports describe the current policies, so they do not belong in the results of a draft.
+    const state = audit?.hasDraft ? noReports : this.#reports.state()
+    const objects = [audited, ...state.reported].flatMap(({ findings }) => findings.map(each => each.object))
+    await this.#owners.load(objects, object?.namespace)
+    this.#finish(audit, audited, state)
+  }
+
+  #finish(
+    audit: Auditing | undefined,
+    { findings, notEvaluated, gaps, run }: Audited,
+    state: ReportsState,
+  ): void {
+    if (this.#state === 'closed') return
+    const isOutdated = this.#state === 'outdated'
+    this.#state = 'idle'
+    const { reported } = state
+    this.#size = reported.reduce((sum, each) => sum + each.findings.length, findings.length)
+    const all = once(() => mergeResults(findings, notEvaluated, reported))
+    this.#publish({
+      isLoading: state.isLoading,
+      hasReports: state.hasReports,
+      gaps: [...state.gaps, ...gaps],
+      ...{ run, audit, all, ownerOf: this.#owners.ownerOf },
+      reportedOnly: audit === undefined ? all : once(() => mergeResults([], [], reported)),
+    })
+    if (isOutdated) this.#schedule(minDebounceMs + this.#size / resultsPerMs)
+  }
+}
+
+async function readAudit(audit: Auditing, object: ViolationScope['object']): Promise<Audited> {
+  try {
+    // The state is read first, so that a finished audit is never published without its last findings.
+    const { state, engines } = audit.view()
+    const findings = await audit.findings()
+    const run = state === 'reading' || state === 'running' ? null : audit.run
+    if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
+    const { group: _group, ...named } = object
+    const unknown = (await audit.notEvaluatedFor(object)).map(({ reason, objects: _count, ...rule }) => ({
+      ...rule,
+      effect: 'unknown' as const,
+      message: reason,
+      object: { ...named, apiVersion: '' },
+    }))
+    return { findings: [...findings, ...unknown], notEvaluated: [], gaps: [], run }
+  } catch (error) {
+    return { ...noAudit, gaps: [errorBody(error).message] }
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Violations from audits, PolicyReports and Gatekeeper's constraint status in one list. The main process keeps one
+ * small fact per result, and sends only the requested window or the counts.
+ */
+
+import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { once } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type {
+  HandlersOf,
+  OpenState,
+  Violation,
+  ViolationQuery,
+  ViolationScope,
+  ViolationSummary,
+  ViolationsView,
+} from '#shared/ipc/index.ts'
+import { auditCsv, engineGaps } from '#shared/policy/audit/files.ts'
+import { capText } from '#shared/policy/audit/labels.ts'
+import { foldByOwner } from '#shared/policy/audit/owners.ts'
+import { AuditTally } from '#shared/policy/audit/tally.ts'
+import { type FeedSetup, type Snapshot, ViolationFeed } from './feed.ts'
+import {
+  countBy,
+  countResults,
+  filterRows,
+  groupRows,
+  inScope,
+  sortRows,
+  withoutAnswered,
+} from './results.ts'
+
+export { Reports, type ReportsState } from './reports.ts'
+export { inScope, mergeResults } from './results.ts'
+
+type OpenView = OpenState<ViolationQuery, ViolationsView> & { csv(): string }
+
+export function violationHandlers(
+  setup: FeedSetup & { readonly contexts: OpenContexts },
+): HandlersOf<'violations'> {
+  const views = new Map<string, OpenView>()
+  let opened = 0
+  const csv = (id: string): string => {
+    const view = views.get(id)
+    if (view === undefined)
+      throw new AppError({ kind: 'gone', message: 'The Violations view was closed. Open it again.' })
+    return view.csv()
+  }
+  return {
+    'violations.view': ({ query, ...scope }, notify) => {
+      const id = `violations-${++opened}`
+      const view = openView(setup, setup.contexts.get(scope.context), { id, scope, query, notify })
+      views.set(id, view)
+      return {
+        ...view,
+        close() {
+          views.delete(id)
+          view.close()
+        },
+      }
+    },
+    'violations.summary': (scope, notify) => {
+      let pending: Snapshot | null = null
+      const feed = new ViolationFeed(setup, setup.contexts.get(scope.context), scope, snapshot => {
+        pending = snapshot
+        notify()
+      })
+      const take = (): ViolationSummary | undefined => {
+        if (pending === null) return undefined
+        const { all, reportedOnly, ownerOf, audit: _audit, ...sources } = pending
+        pending = null
+        return { ...sources, caps: all().caps, counts: countResults(all(), reportedOnly(), ownerOf) }
+      }
+      return { take, update: () => undefined, close: () => feed.close() }
+    },
+    'violations.export': async ({ id }) => csv(id),
+    'violations.save': async ({ id, folder }) => ({
+      path: await writeNewFile({
+        folder,
+        name: 'violations.csv',
+        content: csv(id),
+        what: 'The violation list',
+      }),
+    }),
+  }
+}
+
+interface ViewRequest {
+  readonly id: string
+  readonly scope: ViolationScope
+  readonly query: ViolationQuery
+  readonly notify: () => void
+}
+
+function openView(
+  setup: FeedSetup,
+  api: ApiClient,
+  { id, scope, query: first, notify }: ViewRequest,
+): OpenView {
+  let query = first
+  let snapshot: Snapshot | null = null
+  let isChanged = false
+  // Scrolling changes only the window, so it reuses this.
+  let table: (() => Table) | null = null
+  const changed = (isReordered: boolean): void => {
+    const current = snapshot
+    if (current === null) return
+    if (isReordered) table = once(() => tableOf(current, scope, query))
+    isChanged = true
+    notify()
+  }
+  const feed = new ViolationFeed(setup, api, scope, next => {
+    snapshot = next
+    changed(true)
+  })
+  const orderOf = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
+  return {
+    take() {
+      if (!isChanged || table === null) return undefined
+      isChanged = false
+      const { rows, groups, ...rest } = table()
+      const { start, count } = query
+      const window = {
+        rows: groups ? [] : rows.slice(start, start + count).map(limitMembers),
+        groups: groups?.slice(start, start + count) ?? [],
+      }
+      return { ...rest, ...window, id, start, matching: (groups ?? rows).length }
+    },
+    update(next) {
+      const isReordered = orderOf(next) !== orderOf(query)
+      query = next
+      changed(isReordered)
+    },
+    close: () => feed.close(),
+    csv() {
+      const { rows = [], gaps = [], caps = [], isLoading = true } = table?.() ?? {}
+      const audit = snapshot?.audit
+      const { totals = new AuditTally().totals, engines } = audit?.view() ?? {}
+      const all = [
+        ...(isLoading ? ['The reports were still loading.'] : []),
+        ...[...gaps, ...caps.map(capText), ...(audit?.remarks().gaps ?? []), ...engineGaps(engines)],
+      ]
+      const findings = rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row)
+      return auditCsv({ findings, totals, gaps: all, assumptions: [] }, true)
+    },
+  }
+}
+
+const maxMembers = 20
+
+const limitMembers = (row: Violation): Violation =>
+  row.members ? { ...row, members: row.members.slice(0, maxMembers), count: row.members.length } : row
+
+type Table = Omit<ViolationsView, 'id' | 'start' | 'matching' | 'groups'> & {
+  readonly groups: ViolationsView['groups'] | null
+}
+
+function tableOf(
+  { all, ownerOf, isLoading, hasReports, gaps, run }: Snapshot,
+  scope: ViolationScope,
+  query: ViolationQuery,
+): Table {
+  const { rows: scoped, caps } = inScope(all(), scope, ownerOf)
+  const items = scope.object === undefined ? scoped : withoutAnswered(scoped)
+  // On the page of a Pod, its results stay with the Pod.
+  const rows = query.isUnfolded
+    ? items
+    : foldByOwner(items, each => (each.kind === scope.object?.kind ? each : ownerOf(each)))
+  const matching = filterRows(rows, query)
+  const { groupBy, group, sort } = query
+  const isGrouped = groupBy !== undefined && group === undefined
+  return {
+    ...{ isLoading, hasReports, gaps, run, caps },
+    total: rows.length,
+    byEffect: countBy(rows, ({ effect }) => effect),
+    byChange: countBy(rows, ({ change }) => change),
+    newByEffect: countBy(rows, ({ change, effect }) => (change === 'new' ? effect : undefined)),
+    rows: isGrouped ? matching : sortRows(matching, sort),
+    groups: isGrouped ? groupRows(matching, groupBy, sort) : null,
+  }
+}

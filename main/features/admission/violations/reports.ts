@@ -1,0 +1,84 @@
+import { FollowedKind, type FollowSetup, factStores } from '#main/cluster/live/index.ts'
+import type { Unsubscribe } from '#shared/async/index.ts'
+import { type Reported, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
+
+const reportStores = factStores('objects', ({ object }) => object && readReport(object))
+const constraintStores = factStores('objects', ({ object }) => object && readConstraint(object))
+
+const constraintGroup = 'constraints.gatekeeper.sh'
+const reportKinds = [
+  { group: 'wgpolicyk8s.io', kind: 'PolicyReport', namespaced: true },
+  { group: 'wgpolicyk8s.io', kind: 'ClusterPolicyReport', namespaced: false },
+  { group: 'openreports.io', kind: 'Report', namespaced: true },
+  { group: 'openreports.io', kind: 'ClusterReport', namespaced: false },
+]
+
+export interface ReportsState {
+  readonly isLoading: boolean
+  readonly hasReports: boolean
+  readonly gaps: readonly string[]
+  readonly reported: readonly Reported[]
+}
+
+/** Watches the report and constraint kinds that the cluster serves. */
+export class Reports {
+  readonly #setup: FollowSetup
+  readonly #namespace: string | undefined
+  readonly #kinds = new Map<string, FollowedKind<Reported>>()
+  readonly #unsubscribe: Unsubscribe
+
+  /** @param namespace watches only the reports of this namespace, or only cluster-scoped reports if empty */
+  constructor(setup: FollowSetup, namespace?: string) {
+    this.#setup = setup
+    this.#namespace = namespace
+    this.#follow()
+    this.#unsubscribe = setup.api.discovery.subscribe(() => {
+      this.#follow()
+      setup.changed()
+    })
+  }
+
+  state(): ReportsState {
+    const kinds = [...this.#kinds.values()]
+    const sources = kinds.map(kind => kind.source())
+    const gaps = sources.flatMap(({ kind, state, error, namespaces }) => {
+      if (error === null) return []
+      if (state === 'stale') return `${kind} results may be outdated. ${error.message}`
+      if (namespaces.length > 0)
+        return `${kind} results cover only these namespaces: ${namespaces.join(', ')}.`
+      return error.kind === 'denied'
+        ? `Listing ${kind} objects is forbidden.`
+        : `Cannot list ${kind} objects. ${error.message}`
+    })
+    for (const { groupVersion, error } of this.#setup.api.discovery.get().failures)
+      if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
+    return {
+      isLoading:
+        sources.some(({ state }) => state === 'loading') || kinds.some(kind => kind.isFallbackLoading),
+      hasReports: sources.some(({ resource }) => resource !== null),
+      gaps,
+      reported: kinds.flatMap(({ facts }) => facts),
+    }
+  }
+
+  close(): void {
+    this.#unsubscribe()
+    for (const kind of this.#kinds.values()) kind.close()
+  }
+
+  #follow(): void {
+    const namespace = this.#namespace
+    const reports = reportKinds
+      .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
+      .map(({ group, kind }) => ({ group, kind, stores: reportStores, ...(namespace ? { namespace } : {}) }))
+    const constraints = this.#setup.api.discovery
+      .get()
+      .resources.filter(({ group }) => group === constraintGroup)
+      .map(({ group, kind }) => ({ group, kind, stores: constraintStores }))
+    for (const kind of this.#kinds.values()) kind.look()
+    for (const wanted of [...reports, ...constraints]) {
+      const key = `${wanted.group}/${wanted.kind}`
+      if (!this.#kinds.has(key)) this.#kinds.set(key, new FollowedKind(this.#setup, wanted))
+    }
+  }
+}

@@ -1,0 +1,147 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { foldByOwner, type OwnerOf } from '#shared/policy/audit/owners.ts'
+import { type Reported, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
+import type { AuditFinding } from '#shared/policy/audit/types.ts'
+import { countResults, filterRows, groupRows, inScope, mergeResults, sortRows } from './results.ts'
+
+const pod = (name: string, namespace = 'shop') => ({ apiVersion: 'v1', kind: 'Pod', namespace, name })
+const objectOf = (kind: string, rest: object): KubeObject => ({
+  apiVersion: 'x/v1',
+  kind,
+  metadata: { name: 'own' },
+  ...rest,
+})
+const report = (results: unknown, scope: object | undefined = pod('web')): readonly Reported[] =>
+  [readReport(objectOf('PolicyReport', { scope, results })) ?? []].flat()
+const failure = (rest: object = {}) => ({
+  source: 'kyverno',
+  policy: 'labels',
+  rule: 'team',
+  result: 'fail',
+  message: 'no',
+  ...rest,
+})
+const constraint = (names: readonly string[], totalViolations: number): readonly Reported[] => {
+  const violations = names.map(name => ({
+    ...pod(name),
+    group: '',
+    version: 'v1',
+    enforcementAction: 'deny',
+    message: 'cut…',
+  }))
+  return [readConstraint(objectOf('Owner', { status: { violations, totalViolations } })) ?? []].flat()
+}
+const audited = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
+  ...{ engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'own' },
+  ...{ effect: 'denied', message: 'whole', object: pod(name), ...rest },
+})
+const window = { start: 0, count: 10 }
+
+it('keeps nothing of passed, skipped and malformed results', () => {
+  expect(
+    report([failure({ result: 'pass' }), failure({ result: 'skip' }), null, 'x', { result: 'constructor' }]),
+  ).toEqual([])
+  expect(report({ results: 1 })).toEqual([])
+})
+
+it.each([
+  [{}, 'ClusterPolicy', 'labels'],
+  [{ policy: 'shop/labels' }, 'Policy', 'labels'],
+  [{ source: 'KyvernoValidatingPolicy' }, 'ValidatingPolicy', 'labels'],
+  [{ source: 'KyvernoValidatingPolicy', policy: 'shop/labels' }, 'NamespacedValidatingPolicy', 'labels'],
+  [{ source: 'Trivy', policy: 'a/b' }, 'Trivy', 'a/b'],
+])('identifies the policy of %j', (result, kind, policy) => {
+  expect(report([failure(result)])[0]?.findings).toMatchObject([{ kind, policy, effect: 'reported' }])
+})
+
+it('lists a result of two reports once, with the newer time', () => {
+  const reports = [5, 9, 7].flatMap(seconds => report([failure({ timestamp: { seconds } })]))
+  expect(mergeResults([], [], reports).rows).toMatchObject([{ time: 9000 }])
+})
+
+it('says that a constraint is capped until the audit lists all its violations', () => {
+  const reported = constraint(['a'], 3)
+  const alone = mergeResults([], [], reported)
+  expect(alone.caps).toEqual([{ policy: 'owner', binding: 'own', listed: 1, total: 3 }])
+  const all = mergeResults(
+    ['a', 'b', 'c'].map(name => audited(name)),
+    [],
+    reported,
+  )
+  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['whole', 'whole', 'whole'], []])
+  expect(countResults(all, alone, each => each)).toMatchObject([
+    { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
+  ])
+})
+
+it('counts the violation of a generated native policy once, under its source', () => {
+  const { effect, message, object, ...source } = audited('a')
+  const generatedFrom = { ...source, engine: 'Gatekeeper' }
+  const native = {
+    kind: 'ValidatingAdmissionPolicy',
+    policy: 'gatekeeper-owner',
+    effect,
+    message,
+    object,
+    generatedFrom,
+  }
+  const reported = [
+    ...constraint(['a'], 1),
+    ...report([failure({ source: native.kind, policy: native.policy })], pod('a')),
+  ]
+  const { rows } = mergeResults([native], [], reported)
+  expect(groupRows(rows, 'policy')).toMatchObject([{ name: 'owner', engine: 'Gatekeeper', violations: 1 }])
+})
+
+it('scopes, filters, sorts and groups', () => {
+  const skipped = {
+    engine: 'Kyverno',
+    kind: 'ClusterPolicy',
+    policy: 'labels',
+    reason: 'Run a dry run.',
+    objects: 4,
+  }
+  const results = mergeResults(
+    [audited('b'), audited('a', { object: pod('a', 'lab') })],
+    [skipped],
+    report([failure()]),
+  )
+  const names = (rows: readonly AuditFinding[]) => rows.map(({ object }) => object.name)
+  expect(names(sortRows(results.rows))).toEqual(['a', 'b', 'web', ''])
+  expect(names(inScope(results, { namespaces: ['lab'] }).rows)).toEqual(['a', ''])
+  expect(names(inScope(results, { object: { ...pod('web'), group: '' } }).rows)).toEqual(['web'])
+  expect(names(filterRows(results.rows, { ...window, text: 'REPORT shop/' }))).toEqual(['web'])
+  expect(names(filterRows(results.rows, { ...window, groupBy: 'namespace', group: 'shop' }))).toEqual([
+    'b',
+    'web',
+  ])
+  expect(groupRows(results.rows, 'policy')).toMatchObject([{ violations: 2 }, { violations: 1, others: 4 }])
+})
+
+it('folds the results of a workload into one row for each rule and result', () => {
+  const web = { ...pod('web'), apiVersion: 'apps/v1', kind: 'Deployment' }
+  const ownerOf: OwnerOf = each => (each.name.startsWith('web-') ? web : each)
+  const results = mergeResults(
+    [],
+    [],
+    [
+      ...report([failure(), failure({ rule: 'cost' })], pod('web-1')),
+      ...report([failure(), failure({ rule: 'cost', result: 'error' })], pod('web-2')),
+      ...report([failure({ rule: 'autogen-team', message: 'template' })], web),
+      ...report([failure()], pod('web')),
+    ],
+  )
+  const rows = foldByOwner(results.rows, ownerOf)
+  expect(
+    rows.map(({ object, effect, message, members }) => [object.kind, effect, message, members?.length]),
+  ).toEqual([
+    ['Deployment', 'reported', 'template', 3],
+    ['Deployment', 'reported', 'no', 1],
+    ['Deployment', 'error', 'no', 1],
+    ['Pod', 'reported', 'no', undefined],
+  ])
+  expect(countResults(results, results, ownerOf)).toMatchObject([{ count: 3, reported: 3 }])
+  expect(groupRows(rows, 'policy')).toMatchObject([{ violations: 3 }])
+  expect(filterRows(rows, { ...window, text: 'web-1' })).toHaveLength(2)
+})

@@ -1,0 +1,256 @@
+/** Merges, filters, sorts, groups and counts results. Pure. */
+
+import type {
+  Violation,
+  ViolationCap,
+  ViolationCount,
+  ViolationGroup,
+  ViolationQuery,
+  ViolationScope,
+} from '#shared/ipc/index.ts'
+import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
+import { isViolation, ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
+import { foldByOwner, type OwnerOf } from '#shared/policy/audit/owners.ts'
+import { onlyReported, type Reported } from '#shared/policy/audit/reported.ts'
+import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import { filterWords } from '#shared/text/index.ts'
+
+export interface Results {
+  readonly rows: readonly Violation[]
+  readonly caps: readonly ViolationCap[]
+}
+
+const noObject = { apiVersion: '', kind: '', namespace: '', name: '' }
+
+export function mergeResults(
+  audited: readonly AuditFinding[],
+  notEvaluated: readonly NotEvaluated[],
+  reported: readonly Reported[],
+): Results {
+  const rows: readonly Violation[] = [
+    ...audited,
+    ...notEvaluated.map(({ reason, ...rule }) => ({
+      ...rule,
+      effect: 'unknown' as const,
+      message: reason,
+      object: noObject,
+    })),
+    ...onlyReported(
+      audited,
+      reported.flatMap(({ findings }) => findings),
+    ),
+  ]
+  const capped = reported.flatMap(({ cap }) => cap ?? [])
+  const listed = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
+    const { kind, policy, binding } = sourceRule(row)
+    return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
+  })
+  const caps = capped
+    .map(({ policy, binding = '', total }) => ({
+      policy,
+      binding,
+      total,
+      listed: listed[`${policy}/${binding}`] ?? 0,
+    }))
+    .filter(cap => cap.listed < cap.total)
+  return { rows, caps }
+}
+
+/** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
+export function withoutAnswered(rows: readonly Violation[]): readonly Violation[] {
+  const keyOf = ({ kind, policy, binding, rule, object }: Violation): string =>
+    [kind, policy, binding, rule, object.kind].join('/')
+  const answered = new Set(rows.filter(({ source }) => source !== undefined).map(keyOf))
+  return rows.filter(row => row.effect !== 'unknown' || !answered.has(keyOf(row)))
+}
+
+export function countBy<Key extends string>(
+  rows: readonly Violation[],
+  keyOf: (row: Violation) => Key | undefined,
+): Partial<Record<Key, number>> {
+  const counts: Partial<Record<Key, number>> = {}
+  for (const row of rows) {
+    const key = keyOf(row)
+    if (key !== undefined) counts[key] = (counts[key] ?? 0) + 1
+  }
+  return counts
+}
+
+export function inScope(
+  { rows, caps }: Results,
+  { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
+  ownerOf: OwnerOf = each => each,
+): Results {
+  const isNamed = (...names: readonly (string | undefined)[]): boolean =>
+    policies.length === 0 || policies.some(name => names.includes(name))
+  const isKind = (kind: string): boolean => policyKind === undefined || policyKind === kind
+  const isObject = ({ apiVersion, kind, namespace, name }: Violation['object']): boolean =>
+    object === undefined ||
+    (name === object.name &&
+      kind === object.kind &&
+      namespace === object.namespace &&
+      (apiVersion === '' || parseApiVersion(apiVersion).group === object.group))
+  return {
+    rows: rows.filter(row => {
+      const { kind, policy, binding } = sourceRule(row)
+      return (
+        (isObject(row.object) || isObject(ownerOf(row.object))) &&
+        isKind(kind) &&
+        isNamed(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
+        (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
+      )
+    }),
+    caps: caps.filter(({ policy, binding }) => isKind('ConstraintTemplate') && isNamed(policy, binding)),
+  }
+}
+
+/** A namespaced Kyverno policy applies only to its own namespace. */
+const policyNamespace = (row: Violation): string =>
+  /^(Policy$|Namespaced)/.test(row.kind) ? row.object.namespace : ''
+
+function groupOf(
+  row: Violation,
+  groupBy: 'policy' | 'namespace',
+): Pick<ViolationGroup, 'key' | 'name' | 'engine'> {
+  const { namespace } = row.object
+  if (groupBy === 'namespace') {
+    const name = row.objects === undefined ? namespace || '(cluster-scoped)' : '(not evaluated)'
+    return { key: name, name, engine: '' }
+  }
+  const { engine = 'Kubernetes', kind, policy } = sourceRule(row)
+  return { key: `${kind}/${policy}`, name: policy, engine }
+}
+
+export function filterRows(
+  rows: readonly Violation[],
+  { text = '', effect, change, groupBy, group }: ViolationQuery,
+): readonly Violation[] {
+  const words = filterWords(text)
+  const matches = (row: Violation): boolean => {
+    if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
+    if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
+    if (words.length === 0) return true
+    const { kind, namespace, name } = row.object
+    const { engine, policy } = sourceRule(row)
+    const rule = `${engine ?? ''} ${policy} ${ruleLabel(row)} ${row.source ?? 'audit'}`
+    const all = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
+    return words.every(word => all.includes(word)) || (row.members?.some(matches) ?? false)
+  }
+  return rows.filter(matches)
+}
+
+const effectOrder = ['denied', 'reported', 'error', 'warned', 'audited', 'mutated', 'called', 'unknown']
+const changeOrder = ['new', 'gone', 'same', undefined]
+
+type SortKeys<Row> = ReadonlyMap<string, (row: Row) => string | number>
+
+const rowKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string | number>([
+  ['Result', ({ effect }) => effectOrder.indexOf(effect)],
+  ['Draft', ({ change }) => changeOrder.indexOf(change)],
+  ['Policy', ruleLabel],
+  ['Kind', ({ object }) => object.kind],
+  ['Namespace', ({ object }) => object.namespace],
+  ['Name', ({ object }) => object.name],
+  ['Source', ({ source = 'audit' }) => source],
+  ['Age', ({ time = 0 }) => -time],
+  ['Message', ({ message }) => message],
+])
+
+const groupKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
+  ['Engine', ({ engine }) => engine],
+  ['Violations', ({ violations }) => violations],
+  ['Other results', ({ others }) => others],
+  ['Age', ({ time }) => -time],
+])
+
+function sorted<Row>(
+  rows: readonly Row[],
+  keyOf: (row: Row) => string | number,
+  descending: boolean,
+  tieBreak: (a: Row, b: Row) => number,
+): readonly Row[] {
+  const sign = descending ? -1 : 1
+  return rows
+    .map(row => ({ row, key: keyOf(row) }))
+    .sort((a, b) => (a.key === b.key ? tieBreak(a.row, b.row) : a.key < b.key ? -sign : sign))
+    .map(({ row }) => row)
+}
+
+export function sortRows(
+  rows: readonly Violation[],
+  { column, descending } = { column: 'Result', descending: false },
+): readonly Violation[] {
+  return sorted(
+    rows,
+    rowKeys.get(column) ?? (() => 0),
+    descending,
+    (a, b) =>
+      compareNames(ruleLabel(a), ruleLabel(b)) ||
+      compareNames(a.object.namespace, b.object.namespace) ||
+      compareNames(a.object.name, b.object.name) ||
+      compareNames(a.message, b.message),
+  )
+}
+
+export function groupRows(
+  rows: readonly Violation[],
+  groupBy: 'policy' | 'namespace',
+  { column, descending } = { column: 'Violations', descending: true },
+): readonly ViolationGroup[] {
+  const groups = new Map<string, { -readonly [Key in keyof ViolationGroup]: ViolationGroup[Key] }>()
+  for (const row of rows) {
+    const id = groupOf(row, groupBy)
+    const group = groups.get(id.key) ?? { ...id, violations: 0, others: 0, time: 0 }
+    groups.set(id.key, group)
+    if (isViolation(row)) group.violations++
+    else group.others += row.objects ?? 1
+    group.time = Math.max(group.time, row.time ?? 0)
+  }
+  return sorted<ViolationGroup>(
+    [...groups.values()],
+    groupKeys.get(column) ?? (({ name }) => name),
+    descending,
+    (a, b) => compareNames(a.name, b.name),
+  )
+}
+
+/** Counts the rows of the Violations table by policy and binding, with and without the audit. */
+export function countResults(
+  all: Results,
+  reportedOnly: Results,
+  ownerOf: OwnerOf,
+): readonly ViolationCount[] {
+  const counts = new Map<string, { -readonly [Key in keyof ViolationCount]: ViolationCount[Key] }>()
+  const entry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
+    const key = `${kind}/${namespace}/${policy}/${binding}`
+    const known = counts.get(key) ?? {
+      kind,
+      policy,
+      namespace,
+      ...(binding === undefined ? {} : { binding }),
+      count: 0,
+      reported: 0,
+      isPartial: false,
+    }
+    counts.set(key, known)
+    return known
+  }
+  for (const [field, { rows, caps }] of [
+    ['count', all],
+    ['reported', reportedOnly],
+  ] as const) {
+    for (const row of foldByOwner(rows, ownerOf)) {
+      const { kind, policy, binding } = sourceRule(row)
+      const own = entry(kind, policy, policyNamespace(row), binding)
+      if (isViolation(row)) own[field]++
+      else if (row.effect === 'unknown' || row.effect === 'error') own.isPartial = true
+    }
+    // The owners of unlisted violations are unknown, so the count is a minimum.
+    for (const { policy, binding } of caps) {
+      const own = entry('ConstraintTemplate', policy, '', binding)
+      own[field] ||= 1
+      own[field === 'count' ? 'isPartial' : 'isCapped'] = true
+    }
+  }
+  return [...counts.values()]
+}

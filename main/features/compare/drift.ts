@@ -1,0 +1,136 @@
+import { randomUUID } from 'node:crypto'
+import { basename, join, relative } from 'node:path'
+import type { FilesPlan } from '#main/features/writes/text/filePlan.ts'
+import { readManifests } from '#main/features/writes/text/folders.ts'
+import type { Writes } from '#main/features/writes/types.ts'
+import { changesOf, compareObjects, kindKey, type Overlooked, overlookedIn } from '#shared/diff/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { Drift, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
+import { formatPath, type KubeObject } from '#shared/kube/index.ts'
+
+type Asked = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
+
+export interface DriftParts {
+  readonly writes: Pick<Writes, 'planFiles'>
+  /** In place of `~`. */
+  readonly home: string
+}
+
+const mostFields = 20
+
+/** Says what applying a folder of manifests would change, by one plan of all of them. */
+export class DriftRun {
+  readonly id = randomUUID()
+  readonly #parts: DriftParts
+  readonly #asked: Asked
+  readonly #notify: () => void
+  readonly #ended = new AbortController()
+  #steps: FilesPlan['steps'] = []
+  #isChanged = true
+  #state: Drift = {
+    id: this.id,
+    phase: 'reading',
+    files: 0,
+    counts: { same: 0, different: 0, missing: 0, refused: 0, unread: 0 },
+    rows: [],
+  }
+
+  constructor(parts: DriftParts, asked: Asked, notify: () => void) {
+    this.#parts = parts
+    this.#asked = asked
+    this.#notify = notify
+  }
+
+  /** Rejects with what is no expected failure; those stand in the state. */
+  async start(): Promise<void> {
+    const { path, context, namespace } = this.#asked
+    const { signal } = this.#ended
+    try {
+      const root = atHome(path, this.#parts.home)
+      const files = await readManifests([root], { signal })
+      this.#set({ phase: 'asking', files: files.length })
+      // What apply would make of it: whoever else owns a field says nothing of whether it differs.
+      const method = { type: 'apply', manager: 'gatehouse', force: true } as const
+      const planned = await this.#parts.writes.planFiles(
+        files.map(each => ({ ...each, file: relative(root, each.file) || basename(root) })),
+        { context, namespace, method, fieldValidation: 'Warn' },
+        signal,
+      )
+      this.#steps = planned.steps
+      this.#set({ phase: 'done', ...this.#rows(planned) })
+    } catch (error) {
+      if (signal.aborted) return
+      const body = isAppError(error)
+        ? error.body
+        : {
+            kind: 'serverFault' as const,
+            message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
+          }
+      this.#set({ phase: 'failed', error: body })
+      if (!isAppError(error)) throw error
+    }
+  }
+
+  get state(): Drift {
+    return this.#state
+  }
+
+  overlookedOf({ ref }: Pick<DriftRow, 'ref'>): Overlooked {
+    return overlookedIn(this.#asked.rules, ref === null ? '' : kindKey(ref.resource))
+  }
+
+  take(): Drift | undefined {
+    if (!this.#isChanged) return undefined
+    this.#isChanged = false
+    return this.#state
+  }
+
+  objects(index: number): { readonly live: KubeObject | null; readonly result: KubeObject | null } {
+    const step = this.#steps[index]
+    return { live: step?.live ?? null, result: step?.result ?? null }
+  }
+
+  close(): void {
+    this.#ended.abort()
+  }
+
+  #set(change: Partial<Drift>): void {
+    this.#state = { ...this.#state, ...change }
+    this.#isChanged = true
+    this.#notify()
+  }
+
+  #rows({ steps, faults }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
+    const rows = [
+      ...steps.map(step => {
+        const { kind, ref, subject, file, line, column } = step
+        return { kind, ref, title: subject, file, line, column, ...this.#verdict(step) }
+      }),
+      ...faults.map(fault => ({
+        ...fault,
+        kind: '',
+        ref: null,
+        title: fault.file,
+        state: 'unread' as const,
+      })),
+    ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
+    const counts = { ...this.#state.counts }
+    for (const { state } of rows) counts[state]++
+    return { rows, counts }
+  }
+
+  /** Values of Secrets are masked by now, and differ by their fingerprints. */
+  #verdict(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
+    const { live, result, problem, warnings } = step
+    if (problem !== undefined) return { state: 'refused', message: problem.message }
+    if (live === null) return { state: 'missing' }
+    if (result === null) return { state: 'refused', message: warnings.join(' ') }
+    const changes = changesOf(compareObjects(live, result, this.overlookedOf(step)))
+    const fields = changes.slice(0, mostFields).map(({ path }) => formatPath(path))
+    return { state: changes.length === 0 ? 'same' : 'different', changes: changes.length, fields }
+  }
+}
+
+export function atHome(path: string, home: string): string {
+  return path === '~' || path.startsWith('~/') ? join(home, path.slice(1)) : path
+}

@@ -1,0 +1,78 @@
+/**
+ * What two places have differently: all objects of a kind in two contexts, and
+ * a folder of manifests against a cluster (drift), told by the server's own dry run. Nothing is written.
+ */
+
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import type { Writes } from '#main/features/writes/types.ts'
+import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { AppError, isAppError } from '#shared/errors/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
+import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { DriftRun } from './drift.ts'
+import { driftFile } from './driftFile.ts'
+import { KindRun } from './kind.ts'
+
+export { atHome } from './drift.ts'
+
+export interface CompareSources {
+  readonly contexts: OpenContexts
+  readonly writes: Pick<Writes, 'planFiles'>
+  readonly maskSecret: (object: KubeObject) => KubeObject
+  /** In place of `~`. */
+  readonly home: string
+  /** Told of what no `AppError` explains. */
+  readonly onBug: (error: unknown) => void
+}
+
+export function createCompare({
+  contexts,
+  writes,
+  home,
+  maskSecret,
+  onBug,
+}: CompareSources): HandlersOf<'compare'> {
+  const drifts = new Map<string, DriftRun>()
+  const driftOf = (id: string): DriftRun => {
+    const run = drifts.get(id)
+    if (run === undefined)
+      throw new AppError({ kind: 'gone', message: 'This comparison is no longer available. Run it again.' })
+    return run
+  }
+  const told = (error: unknown): void => {
+    if (!isAppError(error)) onBug(error)
+  }
+  return {
+    'compare.kind': (asked, notify) => {
+      const run = new KindRun(contexts, asked, notify)
+      run.start().catch(told)
+      return { take: () => run.take(), update: () => undefined, close: () => run.close() }
+    },
+    'compare.maskSecret': async ({ secret }) => {
+      // Servers keep what is given as `stringData` in `data`.
+      const { data, stringData, ...masked } = maskSecret(secret as KubeObject)
+      return (data ?? stringData) === undefined
+        ? masked
+        : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }
+    },
+    'compare.drift': (asked, notify) => {
+      const run = new DriftRun({ writes, home }, asked, notify)
+      drifts.set(run.id, run)
+      run.start().catch(told)
+      return {
+        take: () => run.take(),
+        update: () => undefined,
+        close: () => {
+          drifts.delete(run.id)
+          run.close()
+        },
+      }
+    },
+    'compare.driftRow': async ({ id, index }) => driftOf(id).objects(index),
+    'compare.exportDrift': async ({ id, format }) => ({ text: driftFile(driftOf(id), format).text }),
+    'compare.saveDrift': async ({ id, format, folder }) => {
+      const { name, text } = driftFile(driftOf(id), format)
+      return { path: await writeNewFile({ folder, name, content: text, what: 'The comparison' }) }
+    },
+  }
+}

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest'
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { KindRun } from './kind.ts'
+
+it('a kind of few objects that are large is not read to its end', async () => {
+  const data = 'x'.repeat(1_000_000)
+  let pages = 0
+  const list = async () => ({
+    items: [{ metadata: { name: `o${pages++}` }, data }],
+    continue: pages < 300 ? 'more' : '',
+  })
+  const contexts = { get: () => ({ list, find: () => null }) } as unknown as OpenContexts
+  const resource = { group: '', version: 'v1', resource: 'configmaps' }
+  const overlooked = { serverFields: true, defaults: true, paths: [] }
+  const run = new KindRun(
+    contexts,
+    { before: 'a', after: 'b', resource, namespaces: [], overlooked },
+    () => undefined,
+  )
+  await run.start()
+  expect(run.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
+  expect(pages).toBeLessThan(140)
+})

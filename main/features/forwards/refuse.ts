@@ -1,0 +1,27 @@
+import { AppError } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** Refuses forwards where there is no cluster behind a context, or one that is protected. @throws AppError */
+export function refuseForwards(entry: ContextEntry | null, context: ContextId): void {
+  if (entry === null) return
+  const why = whyNot(entry)
+  if (why === null) return
+  throw new AppError({
+    kind: 'invalid',
+    reason: entry.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster',
+    context,
+    resource: 'forward a port',
+    message: why,
+  })
+}
+
+function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
+  if (origin === 'snapshot') return `Port forwarding is unavailable because ${name} is an offline snapshot.`
+  if (origin === 'sample')
+    return 'Port forwarding is unavailable in the sample cluster, because its Pods are simulated.'
+  if (writeBlock !== undefined) return writeBlock
+  return isProtected
+    ? `Port forwarding is blocked because ${name} is read-only. Allow writes in Settings.`
+    : null
+}

@@ -1,0 +1,58 @@
+/** Helm's storage format: JSON, compressed with gzip and encoded as base64. A Secret encodes it once more. */
+import { gunzipSync } from 'node:zlib'
+import { AppError } from '#shared/errors/index.ts'
+import { at, type Fields, isMapping, parseExact, textAt } from '#shared/kube/index.ts'
+import { bytesText } from '#shared/text/index.ts'
+import { exceededLimit, releaseLimits } from './limits.ts'
+
+export interface StoredRelease {
+  readonly kind: 'Secret' | 'ConfigMap'
+  readonly name: string
+  /** The value of `data.release`. */
+  readonly data: string
+}
+
+/**
+ * Error messages never quote the content, which can hold credentials.
+ * @throws AppError if the release is absent, corrupt or too large
+ */
+export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
+  const invalid = (reason: string, why: string): AppError =>
+    new AppError({ kind: 'invalid', reason, message: `Cannot read ${kind} ${name}: ${why}` })
+  const corrupt = (why: string): AppError =>
+    invalid('CorruptRelease', `data.release ${why}. The revision is corrupt, or a snapshot tool redacted it.`)
+  const tooLarge = (limit: number, state: string): AppError =>
+    invalid('TooMuch', `the ${state} release exceeds the limit of ${bytesText(limit)}. Use helm get instead.`)
+  if (data === '')
+    throw invalid('NoReleaseData', `data.release is missing. A snapshot must include the ${kind}’s data.`)
+  if (data.length > releaseLimits.stored) throw tooLarge(releaseLimits.stored, 'stored')
+  const encoded = kind === 'Secret' ? fromBase64(data)?.toString('latin1') : data
+  let bytes = encoded === undefined ? undefined : fromBase64(encoded)
+  if (bytes === undefined) throw corrupt('is not valid base64')
+  try {
+    if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+      bytes = gunzipSync(bytes, { maxOutputLength: releaseLimits.decompressed })
+  } catch (error) {
+    throw error instanceof RangeError
+      ? tooLarge(releaseLimits.decompressed, 'decompressed')
+      : corrupt('is not valid gzip data')
+  }
+  const limit = exceededLimit(bytes)
+  if (limit !== null)
+    throw invalid('TooMuch', `the release exceeds the limit of ${limit}. Use helm get instead.`)
+  let release: unknown
+  try {
+    release = parseExact(bytes.toString('utf8'))
+  } catch {
+    throw corrupt('is not valid JSON')
+  }
+  if (!isMapping(release) || textAt(release, 'name') === '' || !isMapping(at(release, 'info')))
+    throw corrupt('is not a Helm release')
+  return release
+}
+
+/** Like Go's decoder, ignores line breaks and rejects any other character outside the alphabet. */
+function fromBase64(text: string): Buffer | undefined {
+  const joined = text.replace(/[\r\n]/g, '')
+  return /^[A-Za-z0-9+/]*={0,2}$/.test(joined) ? Buffer.from(joined, 'base64') : undefined
+}

@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { driftOf } from './drift.ts'
+
+const object = (apiVersion: string, kind: string, fields: object): KubeObject => ({
+  apiVersion,
+  kind,
+  metadata: { name: 'web' },
+  ...fields,
+})
+const pod = (container: object, spec: object = {}): KubeObject =>
+  object('v1', 'Pod', { spec: { containers: [{ name: 'app', ...container }], ...spec } })
+const role = (...rules: readonly object[]): KubeObject =>
+  object('rbac.authorization.k8s.io/v1', 'Role', { rules })
+const binding = (...names: readonly string[]): KubeObject =>
+  object('rbac.authorization.k8s.io/v1', 'RoleBinding', {
+    subjects: names.map(name => ({ kind: 'User', name })),
+  })
+const custom = (spec: object): KubeObject => object('example.com/v1', 'Database', { spec })
+const configMap = (data: object): KubeObject => object('v1', 'ConfigMap', { data })
+const secret = (fields: object): KubeObject => object('v1', 'Secret', fields)
+const cpu = (value: unknown): object => ({ resources: { limits: { cpu: value } } })
+const [a, b] = ['A', 'B'].map(name => ({ name, value: name }))
+
+it.each([
+  [
+    'defaults',
+    pod({ ports: [{ containerPort: 80 }] }),
+    pod({ ports: [{ containerPort: 80, protocol: 'TCP' }] }),
+  ],
+  ['quantities', pod(cpu(0.5)), pod(cpu('500m'))],
+  ['empty values', pod({ args: [], tty: false }, { nodeSelector: {}, affinity: null }), pod({})],
+  ['a defaulted empty string', pod({ imagePullPolicy: '' }), pod({ imagePullPolicy: 'Always' })],
+  ['list order', pod({ env: [a, b] }), pod({ env: [b, a] })],
+  ['an injected item', pod({ env: [a] }), pod({ env: [b, a] })],
+  [
+    'the order of items without keys',
+    role({ verbs: ['get', 'list'] }, { verbs: ['get', 'list'], resources: ['pods'] }),
+    role({ verbs: ['list', 'get'], resources: ['pods'] }, { verbs: ['get', 'list'] }),
+  ],
+  [
+    'an empty selector and list',
+    custom({ selector: { matchLabels: {} }, ingress: [] }),
+    custom({ selector: {} }),
+  ],
+  ['stringData', secret({ stringData: { a: 'é' } }), secret({ data: { a: 'w6k=' } })],
+  [
+    'a custom resource written back by its operator',
+    custom({ paused: false, ...cpu(1) }),
+    custom(cpu('1000m')),
+  ],
+])('reports no drift for %s', (_, manifest, live) => {
+  expect(driftOf(manifest, live, true)).toEqual({ state: 'inSync' })
+})
+
+it.each([
+  ['a changed value', pod({ image: 'a' }), pod({ image: 'b' })],
+  ['a changed quantity', pod(cpu(0.5)), pod(cpu('5'))],
+  ['a removed item', pod({ env: [a, b] }), pod({ env: [a] })],
+  ['a removed explicit false', pod({ securityContext: { allowPrivilegeEscalation: false } }), pod({})],
+  ['false changed to true', pod({}, { hostNetwork: false }), pod({}, { hostNetwork: true })],
+  ['reordered arguments', pod({ args: ['a', 'b'] }), pod({ args: ['b', 'a'] })],
+  ['an added verb', role({ verbs: ['get'] }), role({ verbs: ['get', 'delete'] })],
+  ['an added rule', role({ verbs: ['get'] }), role({ verbs: ['get'] }, { verbs: ['*'] })],
+  ['a first rule', role(), role({ verbs: ['*'] })],
+  ['a first subject', binding(), binding('a')],
+  ['a narrowed empty selector', custom({ selector: {} }), custom({ selector: { matchLabels: { a: 'b' } } })],
+  ['an added subject', binding('a'), binding('a', 'b')],
+  ['text that looks like a quantity', configMap({ size: '1' }), configMap({ size: '1000m' })],
+  ['a changed custom resource', custom({ paused: false }), custom({ paused: true })],
+])('reports drift for %s', (_, manifest, live) => {
+  const drift = driftOf(manifest, live, false)
+  expect(drift.state === 'drifted' && drift.rows.some(({ kind }) => kind !== 'same')).toBe(true)
+})
+
+it('shows which Secret key drifted without its value', () => {
+  const manifest = secret({ data: { a: 'b25l', b: 'c2FtZQ==' } })
+  const live = secret({ data: { a: 'dHdv', b: 'c2FtZQ==' } })
+  const text = JSON.stringify(driftOf(manifest, live, false))
+  expect(text).toContain('a: (hidden, changed)')
+  expect(text).not.toMatch(/b25l|dHdv|c2FtZQ|b: \(hidden, changed/)
+  expect(JSON.stringify(driftOf(manifest, live, true))).toContain('a: dHdv')
+})

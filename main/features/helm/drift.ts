@@ -1,0 +1,159 @@
+/** Compares a live object with its manifest. Only the fields that the manifest sets count. */
+import { isBuiltIn, withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { compare, diffLines, pairItems } from '#shared/diff/index.ts'
+import type { HelmDrift } from '#shared/ipc/index.ts'
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  isEqual,
+  isMapping,
+  isScalar,
+  type KubeObject,
+  listOf,
+  objectOf,
+  parseApiVersion,
+  quantityNumber,
+} from '#shared/kube/index.ts'
+import { maskSecrets } from './mask.ts'
+
+/** Lists whose order changes their meaning. */
+const orderedLists = ['args', 'command']
+/** Lists with named items, to which no controller or webhook is expected to add. */
+const closedLists = ['subjects']
+/** Fields whose empty value selects everything or allows nothing. */
+const meaningfulIfEmpty = /^(?!nodeSelector)(\w*[sS]elector|ingress|egress|rules|subjects)$/
+const quantityMaps = ['requests', 'limits', 'hard']
+
+/** A written `false` that the API server stores as an absent field. */
+const omittedFalse = Symbol('false')
+
+const isZero = (value: unknown): boolean => value === '' || value === 0 || value === false
+
+export function driftOf(manifest: KubeObject, live: KubeObject, reveal: boolean): HelmDrift {
+  const kind = { ...parseApiVersion(manifest.apiVersion), kind: manifest.kind }
+  const written = writtenFields(manifest)
+  const decoded = withDefaults(kind, objectOf(written)).object
+  let expected = storedForm(written, decoded)
+  let actual = new Projection(!isBuiltIn(kind)).value(expected, live, '', '')
+  // An added field can open a NetworkPolicy, so its whole spec counts.
+  if (kind.group === 'networking.k8s.io' && kind.kind === 'NetworkPolicy') {
+    expected = { ...fieldsOf(expected), spec: decoded.spec }
+    actual = { ...fieldsOf(actual), spec: withDefaults(kind, objectOf(live)).object.spec }
+  }
+  if (isEqual(expected, actual)) return { state: 'inSync' }
+  const [before, after] = [expected, actual].map(restoreFalse)
+  const node = reveal ? compare(before, after) : compare(maskSecrets(before), maskSecrets(after, before))
+  return { state: 'drifted', rows: diffLines(node) }
+}
+
+function restoreFalse(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(restoreFalse)
+  if (!isMapping(value)) return value === omittedFalse ? false : value
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, restoreFalse(field)]))
+}
+
+/** Without the fields that a client cannot set, and with a Secret's `stringData` merged into `data`. */
+function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fields {
+  const { name, annotations, finalizers } = metadata
+  // Helm overwrites this label.
+  const labels = { ...fieldsOf(metadata.labels), 'app.kubernetes.io/managed-by': null }
+  const written = { ...rest, metadata: { name, labels, annotations, finalizers } }
+  if (rest.kind === 'ClusterRole' && rest.aggregationRule) return { ...written, rules: null }
+  if (rest.kind !== 'Secret' || rest.apiVersion !== 'v1') return written
+  const encoded = Object.entries(fieldsOf(rest.stringData)).map(([key, text]) => [
+    key,
+    Buffer.from(String(text ?? '')).toString('base64'),
+  ])
+  return { ...written, stringData: null, data: { ...fieldsOf(rest.data), ...Object.fromEntries(encoded) } }
+}
+
+/**
+ * A written value as the API server stores it, but without defaults. Undefined if it sets nothing.
+ * @param decoded the same value after the API server's decoding, with canonical quantities and defaults
+ */
+function storedForm(written: unknown, decoded: unknown, field = ''): unknown {
+  const keepsEmpty = meaningfulIfEmpty.test(field)
+  if (isMapping(written)) {
+    const entries = Object.entries(written)
+      .map(([key, value]) => [key, storedForm(value, at(decoded, key), key)])
+      .filter(([, value]) => value !== undefined)
+    return entries.length === 0 && !(keepsEmpty && decoded) ? undefined : Object.fromEntries(entries)
+  }
+  if (Array.isArray(written)) {
+    const items = written.map((item, index) => storedForm(item, listOf(decoded)[index]) ?? {})
+    return items.length === 0 && !keepsEmpty ? undefined : items
+  }
+  if (written === null) return undefined
+  // The API server drops or defaults the zero value of most fields. Only `false` then keeps a meaning.
+  if (isZero(written) && String(decoded) !== String(written))
+    return written === false ? omittedFalse : undefined
+  return typeof decoded === 'string' ? decoded : written
+}
+
+/** Reduces a live value to the expected fields. Equivalent values are replaced by the expected ones. */
+class Projection {
+  /** Operators write custom resources back without zero values and with canonical quantities. */
+  readonly #isCustom: boolean
+
+  constructor(isCustom: boolean) {
+    this.#isCustom = isCustom
+  }
+
+  value(expected: unknown, live: unknown, field: string, parent: string): unknown {
+    if (isEqual(expected, [])) return live ?? expected
+    if (isEqual(expected, {}) && /selector$/i.test(field))
+      return (live || this.#isCustom) && storedForm(live, live) === undefined ? expected : live
+    if (isMapping(expected) && (isMapping(live) || live === undefined || live === null)) {
+      const entries = Object.entries(expected)
+        .map(([key, value]) => [key, this.value(value, at(live, key), key, field)])
+        .filter(([, value]) => value !== undefined)
+      return entries.length === 0 && !isMapping(live) ? undefined : Object.fromEntries(entries)
+    }
+    if (Array.isArray(expected) && Array.isArray(live)) return this.#list(expected, live, field)
+    return this.#isEquivalent(expected, live, parent) ? expected : live
+  }
+
+  #isEquivalent(expected: unknown, live: unknown, parent: string): boolean {
+    if (expected === omittedFalse) return live === undefined || live === false
+    if (!this.#isCustom) return false
+    if (live === undefined) return isZero(expected)
+    if (!quantityMaps.includes(parent) || !isScalar(live)) return false
+    const [left, right] = [expected, live].map(value => quantityNumber(String(value))?.toPrecision(15))
+    return left !== undefined && left === right
+  }
+
+  /** Webhooks and controllers add items such as sidecars to lists with keys, so extra items are ignored there. */
+  #list(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
+    if (orderedLists.includes(field)) return live
+    if (field === 'finalizers') return expected.filter(item => live.includes(item))
+    const { pairs, isKeyed } = pairItems(expected, live, null)
+    if (!isKeyed || closedLists.includes(field)) return this.#unkeyedList(expected, live, field)
+    const places = new Map(pairs.map(({ from, to }) => [from, to]))
+    return expected.flatMap((item, index) => {
+      const place = places.get(index) ?? null
+      return place === null ? [] : [this.value(item, live[place], field, '')]
+    })
+  }
+
+  /** Ignores the order. Live items without a match count as changed or added. */
+  #unkeyedList(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
+    const project = (item: unknown, liveItem: unknown): unknown => this.value(item, liveItem, field, '')
+    // Largest first, so that a general item cannot take the only match of a more specific one.
+    const bySize = expected
+      .map((item, index) => ({ item, index, size: JSON.stringify([item]).length }))
+      .sort((a, b) => b.size - a.size)
+    const unmatched = [...live]
+    const matched = new Set<number>()
+    for (const { item, index } of bySize) {
+      const place = unmatched.findIndex(liveItem => isEqual(item, project(item, liveItem)))
+      if (place < 0) continue
+      unmatched.splice(place, 1)
+      matched.add(index)
+    }
+    const items = expected.flatMap((item, index) =>
+      matched.has(index) ? [item] : unmatched.splice(0, 1).map(liveItem => project(item, liveItem)),
+    )
+    return [...items, ...unmatched]
+  }
+}

@@ -1,0 +1,56 @@
+/** The one rule for whether a release is failing. */
+import type { Served } from '#shared/apiserver/request/served.ts'
+import type { HelmRevision } from '#shared/ipc/index.ts'
+import type { Failure } from '#shared/kinds/index.ts'
+import { apiVersionOf, parseApiVersion } from '#shared/kube/index.ts'
+
+/** Twice Helm's default timeout. */
+const maxPendingMs = 10 * 60_000
+
+export const mayBeFailing = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
+
+type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
+
+/** @param since when the revision got its status */
+export function failureOf(release: Release, since: number, now: number): Failure | null {
+  const { namespace, name, status, description: detail } = release
+  const responsible = { kind: 'HelmRelease', group: '', namespace, name, ref: null }
+  const common = {
+    id: `release|${namespace}/${name}`,
+    state: 'degraded',
+    responsible,
+    detail,
+    since,
+  } as const
+  if (status === 'failed') {
+    const remedy = 'Fix the cause of the error, then run helm upgrade again.'
+    return {
+      ...common,
+      code: 'releaseFailed',
+      effect: 'failing',
+      title: `Helm release ${name} failed`,
+      remedy,
+    }
+  }
+  if (!mayBeFailing(status) || now - since < maxPendingMs) return null
+  const title = `Helm release ${name} is stuck in ${status}`
+  return { ...common, code: 'releasePending', effect: 'stuck', title, remedy: pendingRemedy(release) }
+}
+
+function pendingRemedy({ namespace, name, status }: Release): string {
+  const command = status === 'pending-install' || status === 'uninstalling' ? 'uninstall' : 'rollback'
+  return `Upgrades fail while the release has this status. If Helm is no longer running, run: helm ${command} ${name} -n ${namespace}`
+}
+
+/** @param served null for a snapshot, which does not show which versions the cluster serves */
+export function upgradeBlockerOf(release: Release, served: Served | null): string {
+  if (/^(pending|uninstalling)/.test(release.status)) return pendingRemedy(release)
+  if (served === null || release.status === 'uninstalled') return ''
+  const removed = release.apis.filter(api => {
+    const [apiVersion = '', kind] = api.split(' ')
+    const isServed = served.resources.some(each => each.kind === kind && apiVersionOf(each) === apiVersion)
+    return !isServed && !served.failedGroups.has(parseApiVersion(apiVersion).group)
+  })
+  if (removed.length === 0) return ''
+  return `Upgrades fail because the cluster does not serve ${removed.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin: helm mapkubeapis ${release.name} -n ${release.namespace}`
+}

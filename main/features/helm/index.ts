@@ -1,0 +1,71 @@
+/**
+ * Helm releases, read-only, from the Secrets and ConfigMaps in which Helm stores them. A worker decodes,
+ * masks and compares releases. Values, notes and Secret data leave this folder only if `reveal` is set.
+ */
+
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { type OpenFor, sharedState } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import { JobWorker } from '#main/platform/workers/jobWorker.ts'
+import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { Clock } from '#shared/async/index.ts'
+import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
+import type { Job, RunJob } from './jobs.ts'
+import { watchResources } from './resources.ts'
+import { type RevisionReader, revisionReader, watchFailures, watchRevisions } from './revisions.ts'
+import { readStored, type ViewSetup } from './storage.ts'
+
+interface HelmSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects'>
+  readonly clock: Clock
+  readonly isSnapshot: (context: string) => boolean
+  readonly takenAt: (context: string) => number | null
+}
+
+export interface Helm {
+  readonly handlers: HandlersOf<'helm'>
+  /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
+  readonly failures: OpenFor<never, FailureReport>
+  readonly releaseReader: (context: string) => RevisionReader
+}
+
+export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmSetup): Helm {
+  const worker = new JobWorker<Job>({
+    url: workerUrl(import.meta.url, 'helm-worker'),
+    memoryMb: 1024,
+    youngMemoryMb: 12,
+    timeoutMs: 30_000,
+  })
+  const run = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
+  const view = (context: string, notify: () => void): ViewSetup => ({
+    api: contexts.get(context),
+    watches,
+    clock,
+    notify,
+    run,
+    isSnapshot: isSnapshot(context),
+    takenAt: () => takenAt(context),
+  })
+  const handlers: Helm['handlers'] = {
+    'helm.releases': ({ context }, notify) => watchRevisions(view(context, notify), {}),
+    'helm.history': ({ context, ...release }, notify) => watchRevisions(view(context, notify), release),
+    'helm.resources': ({ context, storage, reveal }, notify) =>
+      watchResources(view(context, notify), storage, reveal),
+    'helm.content': async ({ context, storage, reveal }, signal) =>
+      run(signal, 'content', await readStored(contexts.get(context), storage, signal), reveal),
+    'helm.diff': async ({ context, before, after, reveal }, signal) => {
+      const api = contexts.get(context)
+      const [old, next] = await Promise.all([
+        before && readStored(api, before, signal),
+        readStored(api, after, signal),
+      ])
+      return run(signal, 'diff', old, next, reveal)
+    },
+  }
+  return {
+    handlers,
+    failures: sharedState(({ context }, notify) => watchFailures(view(context, notify))),
+    releaseReader: context => revisionReader(view(context, () => undefined)),
+  }
+}

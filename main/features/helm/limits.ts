@@ -1,0 +1,72 @@
+import { manifestLimits } from '#shared/manifest/limits.ts'
+
+/** These bound the memory that a revision takes. docs/helm.md lists them for users. */
+export const releaseLimits = {
+  /** In bytes. The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
+  stored: 4_000_000,
+  decompressed: 32_000_000,
+  /** For the release's JSON, and again for the YAML of its manifest. */
+  nodes: manifestLimits.nodes,
+  lines: manifestLimits.lines,
+  documents: manifestLimits.documents,
+  characters: manifestLimits.characters,
+  depth: 100,
+  /** The spaces that printing the values as YAML would add. */
+  indentation: 16_000_000,
+} as const
+
+const units = {
+  nodes: 'keys and values',
+  lines: 'lines',
+  characters: 'characters',
+  documents: 'documents',
+  depth: 'levels of nesting',
+  indentation: 'characters of indentation',
+}
+
+export function formatLimit(limit: keyof typeof units): string {
+  return `${releaseLimits[limit].toLocaleString('en')} ${units[limit]}`
+}
+
+/**
+ * The first limit that a JSON text exceeds, or null. The worker's heap limit is not enough, because
+ * V8 aborts the whole process if a single operation, such as `JSON.parse`, goes far beyond it.
+ */
+export function exceededLimit(json: Buffer): string | null {
+  let [nodes, depth, lines, indentation] = [0, 0, 0, 0]
+  let inString = false
+  for (let index = 0; index < json.length; index++) {
+    const byte = json[index]
+    if (byte === quote) inString = !inString
+    else if (inString) {
+      if (byte !== backslash || !isLineFeed(json, ++index)) continue
+      if (++lines > releaseLimits.lines) return formatLimit('lines')
+      indentation += 2 * depth
+    } else if (byte === closeBrace || byte === closeBracket) depth--
+    else if (byte === openBrace || byte === openBracket || byte === comma || byte === colon) {
+      if (++nodes > releaseLimits.nodes) return formatLimit('nodes')
+      if (byte !== comma && byte !== colon && ++depth > releaseLimits.depth) return formatLimit('depth')
+      if (byte !== colon) indentation += 2 * depth
+    }
+  }
+  return indentation > releaseLimits.indentation ? formatLimit('indentation') : null
+}
+
+/** After a backslash: `n`, or `u000a` and the other control characters that start like it. */
+function isLineFeed(json: Buffer, at: number): boolean {
+  return json[at] === letterN || (json[at] === letterU && json[at + 3] === zero && json[at + 2] === zero)
+}
+
+const [
+  quote,
+  backslash,
+  letterN,
+  letterU,
+  zero,
+  comma,
+  colon,
+  openBrace,
+  closeBrace,
+  openBracket,
+  closeBracket,
+] = Buffer.from('"\\nu0,:{}[]')

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import type { Clock } from '#shared/async/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { Loader } from './loader.ts'
+
+function setUp() {
+  const timers: (() => void)[] = []
+  const clock: Clock = {
+    now: () => 0,
+    elapsed: () => 0,
+    after: (_, run) => {
+      timers.push(run)
+      return { cancel: () => undefined }
+    },
+  }
+  const loader = new Loader<string>(clock)
+  return { loader, timers, stop: loader.attach(() => undefined) }
+}
+
+it('runs four loads at a time, and none after the view closes', async () => {
+  const { loader, stop } = setUp()
+  const finishers: ((value: string) => void)[] = []
+  for (const key of 'abcdefgh') loader.read(key, '1', () => new Promise(resolve => finishers.push(resolve)))
+  expect(finishers).toHaveLength(4)
+  finishers[0]?.('a')
+  await expect.poll(() => finishers).toHaveLength(5)
+  stop()
+  finishers[1]?.('b')
+  await new Promise(setImmediate)
+  expect(finishers).toHaveLength(5)
+})
+
+it('retries after a network error', async () => {
+  const { loader, timers } = setUp()
+  loader.read('a', '1', () => Promise.reject(new AppError({ kind: 'unreachable', message: 'timeout' })))
+  await expect.poll(() => timers).toHaveLength(1)
+  timers[0]?.()
+  await expect.poll(() => loader.read('a', '1', async () => 'loaded')).toEqual({ value: 'loaded' })
+})

@@ -1,0 +1,80 @@
+import type { Clock, Timer } from '#shared/async/index.ts'
+import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
+
+export type Loaded<Value> = { readonly value: Value } | { readonly error: AppErrorBody }
+
+type Load<Value> = (signal: AbortSignal) => Promise<Value>
+
+const concurrency = 4
+const retryMs = 5000
+const transientErrors: readonly AppErrorBody['kind'][] = [
+  'unreachable',
+  'throttled',
+  'serverFault',
+  'loginNeeded',
+]
+
+/** Loads values in the background for a live view, a few at a time, and again when their version changes. */
+export class Loader<Value> {
+  readonly #clock: Clock
+  readonly #results = new Map<string, Loaded<Value>>()
+  readonly #versions = new Map<string, string>()
+  readonly #queue = new Map<string, Load<Value>>()
+  readonly #running = new Set<string>()
+  readonly #retries = new Set<Timer>()
+  readonly #abort = new AbortController()
+  #changed: () => void = () => undefined
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** For `liveView`. The returned function cancels all loading. */
+  attach(changed: () => void): () => void {
+    this.#changed = changed
+    return () => {
+      this.#queue.clear()
+      this.#abort.abort()
+      for (const timer of this.#retries) timer.cancel()
+    }
+  }
+
+  /** The latest result, which can be that of the previous version while the new one loads. */
+  read(key: string, version: string, load: Load<Value>): Loaded<Value> | undefined {
+    if (this.#versions.get(key) !== version) {
+      this.#versions.set(key, version)
+      this.#queue.set(key, load)
+      this.#startNext()
+    }
+    return this.#results.get(key)
+  }
+
+  #startNext(): void {
+    for (const [key, load] of this.#queue) {
+      if (this.#running.size >= concurrency) return
+      if (this.#running.has(key)) continue
+      this.#queue.delete(key)
+      this.#running.add(key)
+      load(this.#abort.signal).then(
+        value => this.#finish(key, { value }),
+        (error: unknown) => this.#finish(key, { error: errorBody(error) }),
+      )
+    }
+  }
+
+  #finish(key: string, result: Loaded<Value>): void {
+    if (this.#abort.signal.aborted) return
+    this.#running.delete(key)
+    this.#results.set(key, result)
+    if ('error' in result && transientErrors.includes(result.error.kind)) {
+      const timer = this.#clock.after(retryMs, () => {
+        this.#retries.delete(timer)
+        this.#versions.delete(key)
+        this.#changed()
+      })
+      this.#retries.add(timer)
+    }
+    this.#changed()
+    this.#startNext()
+  }
+}

@@ -1,0 +1,82 @@
+/** The YAML documents of a release's manifest or hooks. */
+import { printYaml } from '#shared/diff/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { at, fieldsOf, isMapping, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { Budget } from '#shared/manifest/limits.ts'
+import { listItems } from '#shared/manifest/lists.ts'
+import { parsePatch } from '#shared/manifest/parse.ts'
+import { findOversized } from '#shared/manifest/syntax/stream.ts'
+import { formatLimit, releaseLimits } from './limits.ts'
+import { containsSecret, maskSecrets } from './mask.ts'
+
+export interface ManifestObjects {
+  readonly objects: readonly KubeObject[]
+  readonly invalidDocuments: number
+}
+
+/**
+ * Each part keeps its separator, so joining the parts gives the original text.
+ * @throws AppError if the documents together are too large to parse
+ */
+function splitDocuments(manifest: string): readonly string[] {
+  const texts = manifest.split(/^(?=---(?:\s|$))/m, releaseLimits.documents + 1)
+  if (texts.length > releaseLimits.documents) throw tooLarge(formatLimit('documents'))
+  if (findOversized(texts.map(text => ({ text }))) !== undefined) throw tooLarge(formatLimit('nodes'))
+  return texts
+}
+
+function tooLarge(limit: string): AppError {
+  const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Use helm get manifest instead.`
+  return new AppError({ kind: 'invalid', reason: 'TooMuch', message })
+}
+
+/** Null for invalid YAML or a document without a kind. As in Helm, the last of two duplicate keys wins. */
+function parseDocument(text: string, budget: Budget): readonly unknown[] | null {
+  const values = parsePatch(text, budget).documents.map(({ value }) => value)
+  if (budget.isExceeded)
+    throw tooLarge(`${formatLimit('nodes')} or ${formatLimit('characters')} after alias expansion`)
+  // Without a separator, a Secret merges into the next object, and its data would not be masked.
+  if (/^kind:\s*["']?Secret\b/m.test(text) && !values.some(value => textAt(value, 'kind') === 'Secret'))
+    return null
+  return values.every(value => value === null || textAt(value, 'kind') !== '')
+    ? values.filter(isMapping)
+    : null
+}
+
+function isObject(value: unknown): value is KubeObject {
+  return [['apiVersion'], ['kind'], ['metadata', 'name']].every(path => textAt(value, ...path) !== '')
+}
+
+/** A hook can have a `generateName` instead of a name. */
+function named(value: unknown): unknown {
+  const name = textAt(value, 'metadata', 'name') || textAt(value, 'metadata', 'generateName')
+  return { ...fieldsOf(value), metadata: { ...fieldsOf(at(value, 'metadata')), name } }
+}
+
+export function manifestObjects(manifest: string): ManifestObjects {
+  const objects: KubeObject[] = []
+  const budget = new Budget()
+  let invalidDocuments = 0
+  for (const text of splitDocuments(manifest)) {
+    const items = parseDocument(text, budget)?.flatMap(root =>
+      [...listItems(root)].map(({ value }) => named(value)),
+    )
+    if (items === undefined || !items.every(isObject)) invalidDocuments++
+    for (const item of items ?? []) if (isObject(item)) objects.push(item)
+  }
+  return { objects, invalidDocuments }
+}
+
+/** Documents without a Secret keep their exact text. An invalid document could hold a Secret, so it is hidden. */
+export function maskManifest(manifest: string): string {
+  const budget = new Budget()
+  return splitDocuments(manifest)
+    .map(text => {
+      const values = parseDocument(text, budget)
+      if (values !== null && !containsSecret(values)) return text
+      const header = /^---\n# Source: .*\n/.exec(text)?.[0] ?? '---\n'
+      if (values === null) return `${header}# This document is hidden because it is not a valid manifest.\n`
+      return header + values.map(value => printYaml(maskSecrets(value))).join('---\n')
+    })
+    .join('')
+}

@@ -1,0 +1,57 @@
+/** Hides values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
+import { at, type Fields, isEqual, isMapping, listOf, textAt } from '#shared/kube/index.ts'
+
+export const hidden = '(hidden)'
+const hiddenAndChanged = '(hidden, changed)'
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+/** Ignores case, because a manifest with a misspelled field still contains the credentials. */
+const dataField = /^(string)?data$/i
+
+export type Mask = (value: unknown, previous?: unknown) => unknown
+
+export function mapFields(fields: Fields, map: (value: unknown, key: string) => unknown): Fields {
+  return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, map(value, key)]))
+}
+
+/**
+ * Hides every scalar and list.
+ * @param previous the other side of a diff. Values that differ from it are marked as changed.
+ */
+export function maskValues(value: unknown, previous?: unknown): unknown {
+  if (isMapping(value)) return mapFields(value, (field, key) => maskValues(field, at(previous, key)))
+  return previous === undefined || isEqual(value, previous) ? hidden : hiddenAndChanged
+}
+
+/** Hides the data of every Secret in a value, including Secrets inside Lists and custom resources. */
+export function maskSecrets(value: unknown, previous?: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => maskSecrets(item, listOf(previous)[index]))
+  if (!isMapping(value)) return value
+  // The items of a typed list can omit their kind.
+  if (value.kind === 'SecretList') return { ...value, items: maskValues(value.items, at(previous, 'items')) }
+  return mapFields(value, (field, key) => {
+    const isSecret = key === lastApplied || (value.kind === 'Secret' && dataField.test(key))
+    return (isSecret ? maskValues : maskSecrets)(field, at(previous, key))
+  })
+}
+
+/** Whether a value has a Secret, even one without data. */
+export function containsSecret(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return /^Secret(List)?$/.test(textAt(value, 'kind')) || Object.values(value).some(containsSecret)
+}
+
+/** The data of every Secret in a value, both plain and in base64. */
+export function secretTexts(value: unknown, isInSecret = false, field = ''): readonly string[] {
+  if (typeof value === 'object' && value !== null) {
+    const isSecret = isInSecret || /^Secret(List)?$/.test(textAt(value, 'kind'))
+    return Object.entries(value).flatMap(([key, item]) =>
+      secretTexts(item, isSecret, field || (isSecret && dataField.test(key) ? key : '')),
+    )
+  }
+  if (field === '' || value === null) return []
+  const text = String(value)
+  return [
+    text,
+    /^data$/i.test(field) ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64'),
+  ]
+}

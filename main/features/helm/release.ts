@@ -1,0 +1,155 @@
+/** What the views show of a decoded release. */
+import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
+import type { HelmChange, HelmContent, HelmDetails, HelmDiff } from '#shared/ipc/index.ts'
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  isEqual,
+  isMapping,
+  type KubeObject,
+  listAt,
+  parseApiVersion,
+  textAt,
+  timeAt,
+} from '#shared/kube/index.ts'
+import { type ManifestObjects, manifestObjects, maskManifest } from './manifest.ts'
+import { hidden, type Mask, maskSecrets, maskValues, secretTexts } from './mask.ts'
+import { valueMask } from './values.ts'
+
+const maxDescriptionLength = 4000
+const maxNameLength = 300
+/** Hiding shorter strings would garble a message without protecting anything. */
+const minSecretLength = 6
+
+export function detailsOf(release: Fields): HelmDetails {
+  const chart = (field: string): string => textAt(release, 'chart', 'metadata', field).slice(0, maxNameLength)
+  return {
+    chart: [chart('name'), chart('version')].filter(part => part !== '').join('-'),
+    appVersion: chart('appVersion'),
+    description: descriptionOf(release).slice(0, maxDescriptionLength),
+    updated: Math.max(0, timeAt(release, 'info', 'last_deployed')),
+    apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(apiOf))].slice(0, 500),
+  }
+}
+
+/** Reads two lines of the document, because parsing every manifest would slow down the release list. */
+function apiOf(document: string): readonly string[] {
+  const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
+  const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
+  return apiVersion && kind && !kind.endsWith('List') ? [`${apiVersion} ${kind}`] : []
+}
+
+/** The error of a failed upgrade can quote the Secret that the API server rejected. */
+function descriptionOf(release: Fields): string {
+  const description = textAt(release, 'info', 'description')
+  if (!/fail/i.test(description)) return description
+  return secretTexts(parse(release))
+    .filter(value => value.length >= minSecretLength)
+    .sort((a, b) => b.length - a.length)
+    .reduce((text, value) => text.replaceAll(value, hidden), description)
+}
+
+const userValues = (release: Fields): Fields => fieldsOf(at(release, 'config'))
+const defaultValues = (release: Fields): Fields => fieldsOf(at(release, 'chart', 'values'))
+
+/** Helm 4's merge of user-supplied values with the chart's: maps merge, and null removes a default. */
+function mergeValues(user: Fields, defaults: Fields, isRoot = true): Fields {
+  const merged = new Map(Object.entries(user))
+  for (const [key, base] of Object.entries(defaults)) {
+    const value = at(user, key)
+    if (value === null && (base !== null || isRoot)) merged.delete(key)
+    else if (isMapping(base) && (value === undefined || isMapping(value)))
+      merged.set(key, mergeValues(fieldsOf(value), base, false))
+    else if (value === undefined && base !== null) merged.set(key, base)
+  }
+  return Object.fromEntries(merged)
+}
+
+function hooksOf(release: Fields): string {
+  return listAt(release, 'hooks')
+    .map(hook => `---\n# Source: ${textAt(hook, 'path')}\n${textAt(hook, 'manifest')}\n`)
+    .join('')
+}
+
+const parse = (release: Fields): readonly [manifest: ManifestObjects, hooks: ManifestObjects] => [
+  manifestObjects(textAt(release, 'manifest')),
+  manifestObjects(hooksOf(release)),
+]
+
+/** An invalid document could be a Secret that contains any of the values. */
+const maskFor = (parts: readonly ManifestObjects[]): Mask =>
+  parts.some(({ invalidDocuments }) => invalidDocuments > 0) ? maskValues : valueMask(secretTexts(parts))
+
+export function contentOf(release: Fields, reveal: boolean): HelmContent {
+  const mask: Mask = reveal ? value => value : maskFor(parse(release))
+  const values = (fields: Fields): string => (Object.keys(fields).length === 0 ? '' : printYaml(mask(fields)))
+  const manifest = (text: string): string => (reveal ? text : maskManifest(text))
+  const notes = textAt(release, 'info', 'notes')
+  return {
+    values: values(userValues(release)),
+    computedValues: values(mergeValues(userValues(release), defaultValues(release))),
+    manifest: manifest(textAt(release, 'manifest')),
+    hooks: manifest(hooksOf(release)),
+    notes: reveal || notes === '' ? notes : null,
+  }
+}
+
+/** A side is undefined if it does not exist. */
+function changeOf(title: string, before: unknown, after: unknown, mask: Mask): readonly HelmChange[] {
+  if (isEqual(before, after)) return []
+  if (before === undefined)
+    return [{ title, change: 'added', rows: diffLines({ type: 'added', after: mask(after) }) }]
+  const policy = textAt(before, 'metadata', 'annotations', 'helm.sh/resource-policy')
+  if (after === undefined && policy === 'keep') return [{ title, change: 'kept', rows: [] }]
+  if (after === undefined)
+    return [{ title, change: 'removed', rows: diffLines({ type: 'removed', before: mask(before) }) }]
+  return [{ title, change: 'changed', rows: diffLines(compare(mask(before), mask(after, before))) }]
+}
+
+/** Objects and hooks by group, kind, namespace and name, so that a new API version is a change of one object. */
+function indexObjects(release: Fields): {
+  readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
+  readonly parts: readonly ManifestObjects[]
+} {
+  const home = textAt(release, 'namespace')
+  const [manifest, hooks] = parse(release)
+  const entry = (object: KubeObject, suffix: string) => {
+    const namespace = textAt(object, 'metadata', 'namespace') || home
+    const title = `${object.kind} ${namespace === home ? '' : `${namespace}/`}${object.metadata.name}${suffix}`
+    return [`${parseApiVersion(object.apiVersion).group} ${title}`, { title, object }] as const
+  }
+  return {
+    byKey: new Map([
+      ...manifest.objects.map(object => entry(object, '')),
+      ...hooks.objects.map(object => entry(object, ' (hook)')),
+    ]),
+    parts: [manifest, hooks],
+  }
+}
+
+/** `before` is empty to show a first revision as added. */
+export function diffReleases(before: Fields, after: Fields, reveal: boolean): HelmDiff {
+  const maskUnlessRevealed = (mask: Mask): Mask => (reveal ? value => value : mask)
+  const values = (title: string, read: (release: Fields) => Fields): readonly HelmChange[] => {
+    const [old, next] = [before, after]
+      .map(read)
+      .map(each => (Object.keys(each).length > 0 ? each : undefined))
+    return changeOf(title, old, next, maskUnlessRevealed(maskFor(parts)))
+  }
+  const [old, next] = [indexObjects(before), indexObjects(after)]
+  const parts = [...old.parts, ...next.parts]
+  const all = new Map([...next.byKey, ...old.byKey])
+  const objects = [...all].flatMap(([key, { title }]) =>
+    changeOf(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskUnlessRevealed(maskSecrets)),
+  )
+  return {
+    changes: [
+      ...values('User-supplied values', userValues),
+      ...objects,
+      ...values('Chart default values', defaultValues),
+    ],
+    unchangedObjects: all.size - objects.length,
+    invalidDocuments: parts.reduce((sum, part) => sum + part.invalidDocuments, 0),
+  }
+}

@@ -1,0 +1,38 @@
+/** Decides which of a release's values can be shown without revealing them. */
+import { at, isMapping, listOf, textAt } from '#shared/kube/index.ts'
+import { type Mask, mapFields, maskValues } from './mask.ts'
+
+const secretPart = /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
+const secretWord =
+  /^((db|admin|root|user)?(pass|pwd?)|key|pin(code)?|t?otp|psk|salt|seed|cred|auth|jwt|hmac|dsn)s?$/i
+/** Shorter numbers, like booleans, occur in any configuration file, so they must equal a whole Secret value. */
+const minEmbeddedLength = 3
+
+const isSecretName = (name: string): boolean =>
+  secretPart.test(name) ||
+  name.split(/[^a-zA-Z]|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])/).some(word => secretWord.test(word))
+
+/** Shows booleans, numbers and null, unless a key looks secret or the value is in `secretTexts`. */
+export function valueMask(secretTexts: readonly string[]): Mask {
+  const whole = new Set(secretTexts.map(text => text.trim()))
+  const numbers = [...new Set(secretTexts.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
+  const isEmbedded = (value: number): boolean =>
+    String(value).length >= minEmbeddedLength &&
+    // Go templates print large numbers as 1.234567e+06.
+    [String(value), value.toExponential().replace(/\+(\d)$/, '+0$1')].some(text => numbers.includes(text))
+  const mask: Mask = (value, previous) => {
+    if (isMapping(value)) {
+      const isSecret = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
+      return mapFields(value, (field, key) =>
+        (isSecret || isSecretName(key) ? maskValues : mask)(field, at(previous, key)),
+      )
+    }
+    // A list with text is hidden as a whole, because it can be a command line such as [--pin, 1234].
+    if (Array.isArray(value) && value.every(item => typeof item !== 'string'))
+      return value.map((item, index) => mask(item, listOf(previous)[index]))
+    const isPlain =
+      typeof value === 'number' ? !isEmbedded(Math.abs(value)) : typeof value === 'boolean' || value === null
+    return isPlain && !whole.has(String(value)) ? value : maskValues(value, previous)
+  }
+  return mask
+}

@@ -1,0 +1,140 @@
+/** Answers the queries of the Network view and the CLI. Runs in the network worker. */
+import { once } from '#shared/async/index.ts'
+import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
+import { networkProblems } from '#shared/network/checks.ts'
+import {
+  type Connection,
+  connections,
+  externalPeers,
+  namespaceMatrix,
+  peerId,
+  reachOf,
+  sharesNode,
+} from '#shared/network/connections.ts'
+import { NetworkModel, type Peer } from '#shared/network/model.ts'
+import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
+import { explain, findTargets, type NetworkAnswer } from '#shared/network/question.ts'
+import { refOf } from '#shared/network/refs.ts'
+import { counted } from '#shared/text/index.ts'
+import type { NetworkInputs } from './inputs.ts'
+import { peersOf } from './peers.ts'
+
+type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
+
+const maxConnections = 250_000
+const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
+
+/** Builds the model once, and returns the function that answers queries about it. */
+export function answering(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
+  const model = new NetworkModel(inputs)
+  const incomplete = incompleteReasons(model)
+  const isComplete = incomplete.length + inputs.unreadable.length === 0
+  const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
+  const matrix = once(() => namespaceMatrix(model, isComplete))
+  const common = {
+    workloads: model.workloads.map(({ ref }) => ref),
+    services: model.services.map(refOf),
+    policies: model.policies.map(({ ref }) => ref),
+    problems: networkProblems(model, inputs.webhooks).filter(
+      ({ check }) => hasAllPods || check !== 'selectsNothing',
+    ),
+    incomplete,
+    isComplete,
+  }
+  return query => ({
+    ...common,
+    ...(query.question && { answer: answer(model, query.question, isComplete) }),
+    ...(query.matrix && { matrix: matrix() }),
+    ...(query.cell && { cell: workloadMatrix(model, query.cell, isComplete) }),
+    ...(query.peersOf && { peers: peersOf(model, query.peersOf, isComplete) }),
+    ...(query.list && { list: list(model, query.list) }),
+  })
+}
+
+export function incompleteReasons({ policies, unevaluated }: NetworkModel): readonly string[] {
+  const nameOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }): string =>
+    namespace === '' ? name : `${namespace}/${name}`
+  const byKind = Map.groupBy(unevaluated, ({ apiVersion, kind }) => `${kind} (${apiVersion.split('/')[0]})`)
+  return [
+    ...policies.flatMap(({ ref, problems }) =>
+      problems.slice(0, 3).map(problem => `${ref.kind} ${nameOf(ref)} is malformed at ${problem}.`),
+    ),
+    ...[...byKind].map(([kind, refs]) => {
+      const others = refs.length > 3 ? ` and ${counted(refs.length - 3, 'other')}` : ''
+      return `Gatehouse does not evaluate ${kind} ${refs.slice(0, 3).map(nameOf).join(', ')}${others}.`
+    }),
+  ]
+}
+
+function answer(
+  model: NetworkModel,
+  { from, to, port }: Query['question'],
+  isComplete: boolean,
+): NetworkAnswer | string {
+  const ports = parsePorts(port)
+  if (ports === null) return invalidPort
+  const [sources, targets] = [findTargets(model, from), findTargets(model, to, ports)]
+  if (typeof sources === 'string') return sources
+  if (typeof targets === 'string') return targets
+  if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
+    return 'Network policies apply only if one end is a workload.'
+  const found = explain(model, sources, targets)
+  if (isComplete) return found
+  return { verdict: 'unknown', paths: found.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
+}
+
+function workloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
+  const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
+    namespace === ''
+      ? externalPeers(model)
+      : model.workloads.filter(({ ref }) => ref.namespace === namespace),
+  )
+  const outcomes: WorkloadMatrix['outcomes'][number][] = []
+  const unknown = outcomes.push({ reach: 'unknown', ports: '' }) - 1
+  const sameNode = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
+  const samePod = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
+  const allowed = outcomes.push({ reach: 'all', ports: '' }) - 1
+  const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
+  const cells = sources.map(source =>
+    targets.map(target => {
+      if (!isComplete) return unknown
+      if (source === target && source.ref?.kind === 'Pod') return allowed
+      const outcome = model.connection(source, target)
+      const index = indexes.get(outcome) ?? outcomes.length
+      indexes.set(outcome, index)
+      outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
+      if (outcomes[index].reach !== 'none') return index
+      return source === target ? samePod : sharesNode(source, target) ? sameNode : index
+    }),
+  )
+  return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
+}
+
+function list(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
+  const asked = parsePorts(filter.port)
+  if (asked === null) return invalidPort
+  const [sources, targets] = [
+    filter.from && findTargets(model, filter.from),
+    filter.to && findTargets(model, filter.to, asked),
+  ]
+  for (const each of [sources, targets]) if (typeof each === 'string' && each !== '') return each
+  const peers = (found: typeof sources): readonly Peer[] | undefined =>
+    typeof found === 'string' ? undefined : [...new Set(found.map(({ peer }) => peer))]
+  // A Service translates the port, so each target has its own.
+  const portsTo = (peer: Peer) =>
+    typeof targets === 'string' ? asked : targets.find(target => target.peer === peer)?.ports
+  const found: Connection[] = []
+  for (const to of peers(targets)?.map(peer => [peer]) ?? [undefined])
+    for (const connection of connections(model, {
+      from: peers(sources),
+      to,
+      ports: to?.[0] === undefined ? asked : portsTo(to[0]),
+    })) {
+      const isInScope =
+        filter.namespace === '' ||
+        [connection.from, connection.to].some(end => 'namespace' in end && end.namespace === filter.namespace)
+      if (isInScope && found.push(connection) > maxConnections)
+        return `There are more than ${maxConnections.toLocaleString('en')} connections. Narrow the list with -n, --from, --to or --port.`
+    }
+  return found
+}

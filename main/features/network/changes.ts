@@ -1,0 +1,123 @@
+/** The connections that planned changes gain and lose. Runs in the network worker. */
+import type { ImpactEffect } from '#shared/ipc/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { networkProblems } from '#shared/network/checks.ts'
+import { type ConnectionChange, changedConnections, type PeerRef } from '#shared/network/connections.ts'
+import { NetworkModel } from '#shared/network/model.ts'
+import { formatPorts } from '#shared/network/ports.ts'
+import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
+import { counted } from '#shared/text/index.ts'
+import { incompleteReasons } from './answers.ts'
+import type { NetworkInputs } from './inputs.ts'
+
+export interface PlannedChange {
+  readonly before: KubeObject | null
+  readonly after: KubeObject | null
+}
+
+/** An effect whose examples are not yet resolved to resources. */
+export interface NetworkEffect extends Omit<ImpactEffect, 'causes'> {
+  readonly causes: readonly {
+    readonly source: string
+    readonly message: string
+    readonly count: number
+    readonly examples: readonly NetworkRef[]
+  }[]
+}
+
+export interface NetworkChanges {
+  readonly effects: readonly NetworkEffect[]
+  readonly gaps: readonly string[]
+  readonly workloads: number
+}
+
+const maxCauses = 30
+const maxExamples = 20
+
+const keyOf = (object: KubeObject): string => `${object.apiVersion.split('/')[0]} ${refId(refOf(object))}`
+const nameOf = (peer: PeerRef): string =>
+  'cidr' in peer ? peer.cidr : `${peer.kind} ${peer.namespace}${peer.namespace && '/'}${peer.name}`
+
+export function networkChanges(inputs: NetworkInputs, changes: readonly PlannedChange[]): NetworkChanges {
+  const changed = changes.flatMap(({ before, after }) => after ?? before ?? [])
+  const replaced = new Set(changed.map(keyOf))
+  const kept = inputs.objects.filter(object => !replaced.has(keyOf(object)))
+  const [before, after] = (['before', 'after'] as const).map(
+    side =>
+      new NetworkModel({ ...inputs, objects: [...kept, ...changes.flatMap(change => change[side] ?? [])] }),
+  ) as [NetworkModel, NetworkModel]
+  const connections = [...changedConnections(before, after)]
+  const namespaces = new Set(changed.map(({ metadata }) => metadata.namespace))
+  const known = new Set(
+    networkProblems(before, inputs.webhooks).map(({ policy, message }) => refId(policy) + message),
+  )
+  const problems = networkProblems(after, inputs.webhooks).filter(
+    ({ policy, message }) => !known.has(refId(policy) + message),
+  )
+  const problemEffect: NetworkEffect = {
+    id: 'networkProblems',
+    severity: problems.every(({ check }) => check === 'selectsNothing') ? 'warning' : 'danger',
+    headline: `Would cause ${counted(problems.length, 'network policy problem')}`,
+    count: problems.length,
+    causes: problems.slice(0, maxCauses).map(({ policy, message, workloads }) => ({
+      source: nameOf(policy),
+      message,
+      count: workloads.length,
+      examples: workloads.slice(0, maxExamples),
+    })),
+    omittedCauses: Math.max(0, problems.length - maxCauses),
+  }
+  const uncertain = connections.filter(({ isUncertain }) => isUncertain).length
+  return {
+    effects: [
+      problemEffect,
+      effectOf('lost', connections, namespaces),
+      effectOf('gained', connections, namespaces),
+    ].filter(({ count }) => count > 0),
+    gaps: [
+      ...incompleteReasons(after),
+      ...(uncertain === 0
+        ? []
+        : [
+            `The result for ${counted(uncertain, 'connection')} depends on the network plugin or on the individual Pod.`,
+          ]),
+    ],
+    workloads: after.workloads.length,
+  }
+}
+
+/** Groups connections by the end that the changed policies probably select. */
+function effectOf(
+  side: 'gained' | 'lost',
+  all: readonly ConnectionChange[],
+  namespaces: ReadonlySet<string | undefined>,
+): NetworkEffect {
+  const connections = all.filter(connection => connection[side].length > 0)
+  const isIn = (peer: PeerRef): boolean => 'namespace' in peer && namespaces.has(peer.namespace)
+  const isEgress = ({ from, to }: ConnectionChange): boolean => 'cidr' in to || (isIn(from) && !isIn(to))
+  const groups = Map.groupBy(
+    connections,
+    each =>
+      `${isEgress(each) ? `From ${nameOf(each.from)}` : `To ${nameOf(each.to)}`}\n${formatPorts(each[side])}`,
+  )
+  const causes = [...groups].map(([key, group]) => {
+    const [source = '', ports] = key.split('\n')
+    const others = group.map(each => (isEgress(each) ? each.to : each.from))
+    const workloads = others.flatMap(peer => ('cidr' in peer ? [] : peer))
+    const blocks = others.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
+    const ends = [
+      ...(workloads.length > 0 ? [counted(workloads.length, 'workload')] : []),
+      ...(blocks.length > 3 ? [counted(blocks.length, 'address block')] : blocks),
+    ]
+    const message = `${ports}, ${source.startsWith('From') ? 'to' : 'from'} ${ends.join(' and ')}`
+    return { source, message, count: workloads.length, examples: workloads.slice(0, maxExamples) }
+  })
+  return {
+    id: `connections${side === 'lost' ? 'Lost' : 'Gained'}`,
+    severity: 'warning',
+    headline: `Would ${side === 'lost' ? 'block' : 'allow'} traffic on ${counted(connections.length, 'connection')}`,
+    count: connections.length,
+    causes: causes.sort((a, b) => b.count - a.count).slice(0, maxCauses),
+    omittedCauses: Math.max(0, causes.length - maxCauses),
+  }
+}

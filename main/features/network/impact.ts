@@ -1,0 +1,72 @@
+import type { Impact, ImpactObject, OpenState } from '#shared/ipc/index.ts'
+import { isEqual, parseApiVersion, sourceGaps } from '#shared/kube/index.ts'
+import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
+import type { NetworkRef } from '#shared/network/refs.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import type { NetworkChanges, PlannedChange } from './changes.ts'
+import { type NetworkSetup, openNetwork } from './session.ts'
+
+/** Peers can select a namespace by its labels. */
+function isRelabeling({ before, after }: PlannedChange): boolean {
+  return (
+    before?.kind === 'Namespace' && after !== null && !isEqual(before.metadata.labels, after.metadata.labels)
+  )
+}
+
+/** The connections that a plan gains and loses. Null if it changes no network policy or namespace label. */
+export function networkImpact(
+  setup: NetworkSetup,
+  planned: PlannedChanges,
+  notify: () => void,
+): OpenState<unknown, Impact> | null {
+  const { context } = planned
+  const policies = planned.changes.filter(({ before, after }) =>
+    [before, after].some(each => each !== null && isNetworkPolicy(each)),
+  )
+  const changes = [...policies, ...planned.changes.filter(isRelabeling)]
+  const unknown = planned.unknown
+    .filter(step => policyKinds.some(({ kind }) => kind === step.kind))
+    .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
+  if (changes.length + unknown.length === 0) return null
+  const api = setup.contexts.get(context)
+  const exampleOf = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
+    const info = api.findKind(parseApiVersion(apiVersion).group, kind)
+    return info === null
+      ? []
+      : {
+          kind,
+          ref: {
+            resource: { group: info.group, version: info.version, resource: info.resource },
+            namespace,
+            name,
+          },
+        }
+  }
+  const stream = openNetwork<NetworkChanges>(setup, context, { changes }, notify)
+  return {
+    update: () => undefined,
+    close: () => stream.close(),
+    take() {
+      const state = stream.take()
+      if (state === undefined) return undefined
+      const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
+      const unread = sourceGaps(state.sources.filter(source => source.state !== 'loading'))
+      const allGaps = [...unknown, ...unread, ...gaps]
+      // Most label changes have nothing to do with the network.
+      const isUnrelated = policies.length + effects.length + allGaps.length === 0
+      return {
+        state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
+        checked: isUnrelated ? 0 : workloads,
+        total: isUnrelated ? 0 : workloads,
+        effects: effects.map(effect => ({
+          ...effect,
+          causes: effect.causes.map(cause => ({ ...cause, examples: cause.examples.flatMap(exampleOf) })),
+        })),
+        gaps: allGaps,
+        assumptions: isUnrelated
+          ? []
+          : ['Network policies take effect only if the network plugin enforces them.'],
+      }
+    },
+  }
+}

@@ -1,0 +1,11 @@
+/** Network reachability. The inputs are watched here, and a worker for each stream holds the model. */
+import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
+import { type NetworkSetup, openNetwork } from './session.ts'
+
+export { networkImpact } from './impact.ts'
+
+export function createNetwork(setup: NetworkSetup): HandlersOf<'network'> {
+  return {
+    'network.view': ({ context, query }, notify) => openNetwork<NetworkResult>(setup, context, query, notify),
+  }
+}

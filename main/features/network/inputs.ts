@@ -1,0 +1,113 @@
+/** Watches what reachability depends on. Of Pods and workloads, only a few facts are kept. */
+import { LRUCache } from 'lru-cache'
+import { FollowedKind, type FollowSetup, factStores, type Sources } from '#main/cluster/live/index.ts'
+import { isNotInDump } from '#shared/errors/index.ts'
+import { isBuiltInGroup, type KindName } from '#shared/kinds/index.ts'
+import {
+  isEqual,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  numberAt,
+  type SourceNote,
+  strictNote,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { WebhookService } from '#shared/network/checks.ts'
+import { isUnevaluatedKind, type NetworkInput, policyKinds } from '#shared/network/model.ts'
+import { refId } from '#shared/network/refs.ts'
+import { type WorkloadFacts, workloadFacts } from '#shared/network/workloads.ts'
+
+export interface NetworkInputs extends NetworkInput {
+  readonly webhooks: readonly WebhookService[]
+  /** The kinds that could not be fully read. */
+  readonly unreadable: readonly string[]
+}
+
+const workloadKinds = Object.entries({
+  '': ['Pod', 'ReplicationController'],
+  apps: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
+  batch: ['Job', 'CronJob'],
+}).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
+
+/** The Pods of one owner usually differ only in name and address, so they share the rest in memory. */
+const lastOfOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
+
+function sharing(facts: WorkloadFacts): WorkloadFacts {
+  if (facts.owner === null || facts.ref.kind !== 'Pod') return facts
+  const key = refId(facts.owner)
+  const last = lastOfOwner.get(key)
+  const { addresses, nodes } = facts.pod
+  const shared = last && { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
+  if (shared && isEqual([facts.owner, facts.pod], [shared.owner, shared.pod])) return shared
+  lastOfOwner.set(key, facts)
+  return facts
+}
+
+const stores = factStores('objects', ({ object }) => object && sharing(workloadFacts(object)))
+
+export class NetworkReader {
+  readonly #workloads: readonly FollowedKind<WorkloadFacts>[]
+
+  constructor(setup: FollowSetup) {
+    this.#workloads = workloadKinds.map(kind => new FollowedKind(setup, { ...kind, stores }))
+  }
+
+  /** `inputs` is null while anything is loading. */
+  read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
+    const notes: SourceNote[] = []
+    const read = ({ group, kind }: KindName, form: 'objects' | 'metadata'): readonly KubeObject[] => {
+      const known = sources.readKind(group, kind, { form, allowPartial: true })
+      if (known.state !== 'notServed') notes.push(strictNote(kind, known))
+      return itemsOf(known).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
+        apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
+        kind,
+        metadata: { name, namespace, labels },
+        spec,
+      }))
+    }
+    const { resources, failedGroups } = sources.served
+    const unevaluatedKinds = resources.filter(info => info.preferred && isUnevaluatedKind(info))
+    // An unavailable API may serve network policies, as Calico's does.
+    for (const group of failedGroups)
+      if (!isBuiltInGroup(group) && !group.includes('metrics.'))
+        notes.push(strictNote(group, sources.readKind(group, '')))
+    const objects = [
+      ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
+      ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
+    ]
+    for (const followed of this.#workloads) {
+      followed.look()
+      const { kind, state, since, error } = followed.source()
+      if (followed.isFallbackLoading) notes.push({ kind, state: 'loading' })
+      else if (state === 'stale') notes.push({ kind, state, since })
+      // Snapshots rarely include every workload kind.
+      else if (error !== null && (kind === 'Pod' || !isNotInDump(error)))
+        notes.push({ kind, state: 'unreadable', error })
+      else if (state === 'loading') notes.push({ kind, state })
+    }
+    const configurations = ['Validating', 'Mutating'].map(type =>
+      sources.readKind('admissionregistration.k8s.io', `${type}WebhookConfiguration`),
+    )
+    const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
+    if (isLoading) return { notes, inputs: null }
+    const webhooks = configurations.flatMap(itemsOf).flatMap(webhookServices)
+    const workloads = this.#workloads.flatMap(({ facts }) => facts)
+    const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
+    return { notes, inputs: { objects, webhooks, workloads, unreadable } }
+  }
+
+  close(): void {
+    for (const followed of this.#workloads) followed.close()
+  }
+}
+
+function webhookServices(configuration: KubeObject): readonly WebhookService[] {
+  return listAt(configuration, 'webhooks').flatMap(webhook => {
+    const [namespace, name] = ['namespace', 'name'].map(key =>
+      textAt(webhook, 'clientConfig', 'service', key),
+    )
+    const port = numberAt(webhook, 'clientConfig', 'service', 'port') ?? 443
+    return namespace && name ? { webhook: textAt(webhook, 'name'), namespace, name, port } : []
+  })
+}

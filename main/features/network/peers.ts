@@ -1,0 +1,76 @@
+import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
+import { connections, type PeerRef } from '#shared/network/connections.ts'
+import type { NetworkModel, Workload } from '#shared/network/model.ts'
+import { formatPorts } from '#shared/network/ports.ts'
+import { findTargets } from '#shared/network/question.ts'
+import { type NetworkRef, refId } from '#shared/network/refs.ts'
+import { counted } from '#shared/text/index.ts'
+
+/** The allowed peers of a workload, or of the workloads that a policy selects. */
+export function peersOf(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
+  const policy = model.policies.find(({ ref }) => refId(ref) === id)
+  const found = policy === undefined ? findTargets(model, id) : []
+  if (typeof found === 'string') return found
+  const isSubject = (workload: Workload): boolean =>
+    policy === undefined
+      ? found.some(({ peer }) => peer === workload)
+      : workload.endpoints.some(endpoint =>
+          [...model.selecting('ingress', endpoint), ...model.selecting('egress', endpoint)].includes(policy),
+        )
+  const subjects = model.workloads.filter(isSubject)
+  if (subjects.length === 0)
+    return policy === undefined ? 'Choose a workload or a policy.' : 'The policy selects no Pods.'
+  const side = (end: 'from' | 'to'): readonly PeerGroup[] => {
+    const links = connections(model, end === 'from' ? { to: subjects } : { from: subjects })
+    const byPorts = new Map<string, Set<string>>()
+    for (const link of links) {
+      const key = JSON.stringify([
+        formatPorts(link.ports.length === 0 ? link.uncertain : link.ports),
+        !isComplete || link.uncertain.length > 0,
+      ])
+      byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(link[end])))
+    }
+    return [...byPorts].flatMap(([key, ids]) => {
+      const [ports, isUncertain] = JSON.parse(key) as [string, boolean]
+      const others = model.workloads.filter(workload => subjects.length > 1 || workload !== subjects[0])
+      return summarize(
+        ids,
+        others.map(({ ref }) => ref),
+      ).map(group => ({ ...group, ports, isUncertain }))
+    })
+  }
+  return { subjects: subjects.map(({ ref }) => ref), sources: side('from'), targets: side('to') }
+}
+
+const idOf = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer))
+
+/** Replaces all workloads of a namespace, or of the cluster, with one entry. */
+function summarize(
+  ids: ReadonlySet<string>,
+  workloads: readonly NetworkRef[],
+): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] {
+  const isAllowed = (ref: NetworkRef): boolean => ids.has(refId(ref))
+  const whole = (type: 'cluster' | 'namespace', title: string, refs: readonly NetworkRef[]) =>
+    refs.length > 1 && refs.every(isAllowed)
+      ? refs
+          .slice(0, 1)
+          .map(ref => ({ type, title, example: refId(ref), kind: counted(refs.length, 'workload') }))
+      : null
+  const inside =
+    whole('cluster', 'All workloads', workloads) ??
+    [...Map.groupBy(workloads, ({ namespace }) => namespace)].flatMap(
+      ([namespace, refs]): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] =>
+        whole('namespace', `All in ${namespace}`, refs) ??
+        refs.filter(isAllowed).map(ref => ({
+          type: 'workload',
+          title: `${namespace}/${ref.name}`,
+          example: refId(ref),
+          kind: ref.kind,
+        })),
+    )
+  const known = new Set(workloads.map(refId))
+  const [first, ...rest] = [...ids].filter(id => !known.has(id))
+  if (first === undefined) return inside
+  const title = rest.length === 0 ? first : `${first} and ${counted(rest.length, 'other block')}`
+  return [...inside, { type: 'addresses', title, example: first, kind: 'Addresses' }]
+}

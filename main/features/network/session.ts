@@ -1,0 +1,93 @@
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { liveView, type Sources } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import { LiveJob } from '#main/platform/workers/liveJob.ts'
+import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { Clock } from '#shared/async/index.ts'
+import type { NetworkQuery, OpenState } from '#shared/ipc/index.ts'
+import { type ContextId, isEqual, type SourceNote } from '#shared/kube/index.ts'
+import type { PlannedChange } from './changes.ts'
+import { type NetworkInputs, NetworkReader } from './inputs.ts'
+
+export type NetworkRequest = NetworkQuery | { readonly changes: readonly PlannedChange[] }
+
+export interface NetworkJob {
+  /** Null if the worker has the current inputs. */
+  readonly inputs: NetworkInputs | null
+  readonly query: NetworkRequest
+}
+
+export interface NetworkSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects' | 'share'>
+  readonly clock: Clock
+  /** Marks what a snapshot may lack. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+}
+
+const debounceMs = 400
+
+/** Watches the inputs, and has a worker of its own answer the latest query whenever either changes. */
+export function openNetwork<Result>(
+  { contexts, watches, clock, sourcesFor }: NetworkSetup,
+  context: ContextId,
+  first: NetworkRequest,
+  notify: () => void,
+): OpenState<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
+  const api = contexts.get(context)
+  const worker = new LiveJob<NetworkJob, Result>({
+    url: workerUrl(import.meta.url, 'network-worker'),
+    memoryMb: 1024,
+    youngMemoryMb: 12,
+    timeoutMs: 120_000,
+    idleMs: null,
+  })
+  let changed: () => void = () => undefined
+  const reader = new NetworkReader({ api, watches, changed: () => changed() })
+  let [query, isClosed, hasNews] = [first, false, false]
+  let inputs: NetworkInputs | null = null
+  const run = (): void => {
+    const last = worker.last?.job
+    if (inputs === null || (last?.inputs === inputs && last.query === query)) return
+    void worker.start({ inputs, query }, onDone, { inputs: last?.inputs === inputs ? null : inputs, query })
+  }
+  const onDone = (): void => {
+    hasNews = true
+    notify()
+  }
+  const view = liveView({
+    ...{ api, watches, clock, notify, gather: debounceMs },
+    attach: listener => {
+      changed = listener
+      return () => reader.close()
+    },
+    compute: sources => {
+      const read = reader.read(sourcesFor(context, sources))
+      // Most Pod updates change nothing that matters here.
+      if (read.inputs !== null && !isEqual(read.inputs, inputs)) inputs = read.inputs
+      run()
+      return read.notes
+    },
+  })
+  let sources: readonly SourceNote[] = []
+  return {
+    take() {
+      if (isClosed) return undefined
+      run()
+      const notes = view.take()
+      if (notes === undefined && !hasNews) return undefined
+      sources = notes ?? sources
+      hasNews = false
+      return { sources, result: worker.last?.job.query === query ? worker.last.result : null }
+    },
+    update(next) {
+      query = next
+      run()
+    },
+    close() {
+      isClosed = true
+      view.close()
+      worker.close()
+    },
+  }
+}

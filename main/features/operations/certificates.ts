@@ -1,0 +1,63 @@
+import { nameOf } from '#main/features/writes/plan/place.ts'
+import type { Consequence, Operation } from '#shared/ipc/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
+import { requireOperation } from './kinds.ts'
+import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
+import { refsOf } from './rollouts.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
+
+type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
+
+/** Adds the condition that lets a signer sign, or never. */
+export async function planReview(setup: Setup, targets: Targets, review: Review): Promise<PlannedOperation> {
+  const approves = review.type === 'approve'
+  requireOperation(
+    setup,
+    review.type,
+    `Only CertificateSigningRequests can be ${approves ? 'approved' : 'denied'}.`,
+  )
+  const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
+  const type = approves ? 'Approved' : 'Denied'
+  const requests = forEachTarget(setup, targets, review.type, target => {
+    const name = nameOf(target.kind, target.ref)
+    const decided = listAt(target.object, 'status', 'conditions').find(condition =>
+      ['Approved', 'Denied'].includes(textAt(condition, 'type')),
+    )
+    if (decided !== undefined)
+      throw refusal(
+        'Decided',
+        `${name} is already ${textAt(decided, 'type').toLowerCase()} (${textAt(decided, 'reason')}). The decision cannot be changed.`,
+      )
+    const condition = {
+      ...{ type, status: 'True', lastUpdateTime: now },
+      reason: review.reason || `Gatehouse${approves ? 'Approve' : 'Deny'}`,
+      message: review.message || `This request was ${approves ? 'approved' : 'denied'} with Gatehouse.`,
+    }
+    const conditions = [...listAt(target.object, 'status', 'conditions'), condition]
+    const object = { ...target.object, status: { ...(at(target.object, 'status') as object), conditions } }
+    // As kubectl does: the roles of approvers grant `update`, not `patch`.
+    return putOf(
+      { ...target, object },
+      `${review.type} ${name}`,
+      'approval',
+      'The approval or denial of a CertificateSigningRequest cannot be undone.',
+    )
+  })
+  return {
+    title: titleOf(approves ? 'Approve' : 'Deny', setup, refsOf(targets)),
+    requests,
+    consequences: approves ? await Promise.all(targets.found.map(approvalWarning)) : [],
+  }
+}
+
+async function approvalWarning(target: Target): Promise<Consequence> {
+  const { requestedIdentity } = await import('./signingRequest.ts')
+  const { object } = target
+  const groups = listAt(object, 'spec', 'groups').join(', ')
+  const usages = listAt(object, 'spec', 'usages').join(', ')
+  const identity = requestedIdentity(textAt(object, 'spec', 'request'))
+  const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
+  const isMaster = identity.includes('O=system:masters')
+  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
+  return consequence(isMaster ? 'danger' : 'warning', text, [target])
+}

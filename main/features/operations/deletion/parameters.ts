@@ -1,0 +1,19 @@
+import type { Consequence } from '#shared/ipc/index.ts'
+import { usesParameter } from '#shared/policy/audit/parameters.ts'
+import { listIfReadable } from '../listing.ts'
+import { concerning } from '../requests.ts'
+import type { Setup, Target } from '../targets.ts'
+
+/** Names the policies that can use a target as a parameter. The review then evaluates the effect. */
+export async function parameterUses(setup: Setup, targets: readonly Target[]): Promise<Consequence[]> {
+  const list = (kind: string) => listIfReadable(setup, { group: 'admissionregistration.k8s.io', kind })
+  const uses = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
+    const [policies, { found }] = await Promise.all([list(kind), list(`${kind}Binding`)])
+    const bindings = [{ state: 'known', staleSince: null, items: found.map(({ object }) => object) } as const]
+    return policies.found.filter(policy =>
+      targets.some(({ object }) => usesParameter(policy.object, { before: object, after: null }, bindings)),
+    )
+  })
+  const text = 'These policies may lose a parameter. The review shows which objects they would deny.'
+  return [...concerning((await Promise.all(uses)).flat(), 'warning', text)]
+}

@@ -1,0 +1,52 @@
+import type { Executor, PlannedRequest } from '#main/features/writes/types.ts'
+import { mapAtOnce } from '#shared/async/index.ts'
+import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { finalizersOf } from '#shared/kinds/index.ts'
+
+const sentAtOnce = 4
+
+/**
+ * Sends steps that need nothing of each other. Where the server refuses a step because its object is no longer as it
+ * was planned for, that is said: the server itself says only that the request has an error.
+ */
+export const sendIndependently: Executor = async (run, steps, signal, indices) => {
+  await mapAtOnce(indices, sentAtOnce, async index => {
+    if (signal.aborted) return
+    const step = steps[index]
+    try {
+      const { answer } = await run.send(index)
+      const holding = step?.method === 'DELETE' ? finalizersOf(answer) : []
+      if (holding.length > 0)
+        run.set(index, {
+          phase: 'done',
+          note: `Marked for deletion. Waiting for finalizers: ${holding.join(', ')}.`,
+        })
+    } catch (error) {
+      if (!isAppError(error)) throw error
+      if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
+      else if (step !== undefined && isTestFailed(step, error.body))
+        run.set(index, { phase: 'failed', error: changedMeanwhile(error.body) })
+    }
+  })
+}
+
+/** A failed `test` of a JSON patch. Source of its words: apimachinery, pkg/api/errors, NewGenericServerResponse. */
+function isTestFailed(
+  { contentType, body }: PlannedRequest,
+  { status, causes = [], message }: AppErrorBody,
+): boolean {
+  return (
+    contentType === 'application/json-patch+json' &&
+    status === 422 &&
+    causes.length === 0 &&
+    /rejected our request due to an error in our request|testing (?:path|value)/.test(message) &&
+    typeof body === 'string' &&
+    body.includes('"op":"test"')
+  )
+}
+
+function changedMeanwhile(error: AppErrorBody): AppErrorBody {
+  const message =
+    'Not applied: another client changed the same field after your review. Review the change again.'
+  return { ...error, kind: 'conflict', reason: 'ChangedMeanwhile', message }
+}

@@ -1,0 +1,13 @@
+import { type KindOperation, kindInfo } from '#shared/kinds/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import { refusal, type Setup } from './targets.ts'
+
+/** `apps/Deployment`; the core group is empty. */
+export function kindKey({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string {
+  return `${group}/${kind}`
+}
+
+/** @throws AppError if the kind registry does not list the operation for this kind */
+export function requireOperation({ info }: Setup, type: KindOperation, message: string): void {
+  if (!kindInfo(info).operations?.includes(type)) throw refusal('WrongKind', message)
+}

@@ -1,0 +1,77 @@
+/** What the API server's health checks and certificates add to the problem list. */
+import { commonName, spanInWords } from '#shared/admission/model/certificates.ts'
+import type { CertificatePlace, ControlPlane, FailureReport, HealthReport } from '#shared/ipc/index.ts'
+import type { Failure } from '#shared/kinds/index.ts'
+
+const day = 86_400_000
+const apiServer = {
+  responsible: { kind: 'APIServer', namespace: '', name: '', ref: null },
+  namespaces: null,
+  since: 0,
+}
+
+export function controlPlaneFailures({ health, certificates }: ControlPlane, now: number): FailureReport {
+  return {
+    failures: [
+      ...healthFailures(health),
+      ...certificates.items.flatMap(each => certificateFailure(each, now) ?? []),
+    ],
+    complete: health.every(({ state }) => state !== 'loading'),
+    unreadable: health.flatMap(({ path, state, error }) =>
+      state === 'unreadable' && error ? [{ kind: path, error }] : [],
+    ),
+    staleSince: null,
+  }
+}
+
+/** `/livez` and `/readyz` share most checks, so they make one row. */
+function healthFailures(reports: readonly HealthReport[]): readonly Failure[] {
+  const failed = reports.filter(({ state }) => state === 'bad')
+  if (failed.length === 0) return []
+  const failingChecks = ({ checks }: HealthReport): HealthReport['checks'] =>
+    checks.filter(check => !check.isHealthy)
+  const names = [...new Set(failed.flatMap(failingChecks).map(({ name }) => name))].join(', ')
+  const lines = failed.flatMap(report =>
+    failingChecks(report).length === 0
+      ? [`${report.path}: ${report.error?.message ?? 'failed'}`]
+      : failingChecks(report).map(({ name, reason }) => `${report.path}: ${name}: ${reason}`),
+  )
+  const title = names === '' ? 'API server health check failed' : `API server health check failed: ${names}`
+  return [
+    {
+      ...apiServer,
+      id: 'health',
+      code: 'health',
+      state: 'degraded',
+      title,
+      detail: lines.join('\n'),
+      effect: 'blocked',
+    },
+  ]
+}
+
+/** The admission checks cover the CA bundles of APIServices and conversion webhooks. */
+const certificateNames: Partial<Record<CertificatePlace['place'], string>> = {
+  server: 'API server certificate',
+  client: 'Your client certificate',
+}
+
+function certificateFailure(certificate: CertificatePlace, now: number): Failure | null {
+  const { place, subject, issuer, notBefore, notAfter } = certificate
+  const name = certificateNames[place]
+  // Short-lived certificates are normally renewed when a third of their lifetime is left.
+  const warningPeriod = Math.min(30 * day, (notAfter - notBefore) / 4)
+  if (name === undefined || (notBefore <= now && notAfter - now > warningPeriod)) return null
+  const isValid = notBefore <= now && now < notAfter
+  const span = spanInWords(notAfter, now)
+  const status = isValid ? `expires in ${span}` : notBefore > now ? 'is not valid yet' : `expired ${span}`
+  return {
+    ...apiServer,
+    id: `certificate ${place}`,
+    code: 'certificate',
+    state: isValid ? 'progressing' : 'degraded',
+    title: `${name} ${status}`,
+    detail: `Certificate ${commonName(subject)}, issued by ${commonName(issuer)}, is valid from ${new Date(notBefore).toISOString()} to ${new Date(notAfter).toISOString()}.`,
+    effect: isValid ? 'stuck' : 'blocked',
+  }
+}

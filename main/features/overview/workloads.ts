@@ -1,0 +1,73 @@
+import { type FactStore, type FollowedKind, factStores } from '#main/cluster/live/index.ts'
+import type { StoreKind } from '#main/cluster/watch/index.ts'
+import type { KindTallies, Tally } from '#shared/ipc/index.ts'
+import {
+  type HealthState,
+  healthMeaning,
+  kindInfo,
+  needsObjectForHealth,
+  rowHealthOf,
+} from '#shared/kinds/index.ts'
+import { equalFilter } from './filters.ts'
+
+/** A kind whose objects the Overview counts by health. */
+export interface CountedKind {
+  readonly group: string
+  readonly kind: string
+  /** The label for objects without a health state. */
+  readonly noHealth?: string
+}
+
+export const claims: CountedKind = { group: '', kind: 'PersistentVolumeClaim' }
+
+/** In display order. */
+export const workloads: readonly CountedKind[] = [
+  { group: '', kind: 'Pod' },
+  { group: 'apps', kind: 'Deployment', noHealth: 'scaled to zero' },
+  { group: 'apps', kind: 'StatefulSet', noHealth: 'scaled to zero' },
+  { group: 'apps', kind: 'DaemonSet', noHealth: 'no matching nodes' },
+  { group: 'batch', kind: 'Job' },
+  { group: 'batch', kind: 'CronJob', noHealth: 'scheduled' },
+]
+
+/** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
+export function healthStores(kind: CountedKind): StoreKind<FactStore<string>> {
+  const info = kindInfo(kind)
+  return factStores(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
+    return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
+  })
+}
+
+function tallyOf(fact: string, count: number, { kind, noHealth = '' }: CountedKind): Tally {
+  const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
+  const status = fact.slice(state.length + 1)
+  const meaning = healthMeaning(state === 'none' ? null : state)
+  if (status === '')
+    return { state: state === 'none' ? noHealth : state, count, meaning, filter: `is:${state}` }
+  const filter = equalFilter('status', status)
+  const label = fact === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
+  return { state: label, count, meaning, filter: filter && `${filter} is:${state}` }
+}
+
+const weight = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as const
+/** A state that nobody foresaw may come from the cluster; more than these are summed up. */
+const mostStates = 24
+
+/** The objects of a kind by state, the worst first. */
+export function talliesOf(followed: FollowedKind<string>, kind: CountedKind): KindTallies {
+  const tallies = [...followed.counts].map(([fact, count]) => tallyOf(fact, count, kind))
+  return { source: followed.source(), total: followed.total, tallies: worstFirst(tallies) }
+}
+
+export function worstFirst(tallies: readonly Tally[]): readonly Tally[] {
+  const sorted = [...tallies].sort(
+    (a, b) =>
+      weight[a.meaning ?? 'none'] - weight[b.meaning ?? 'none'] ||
+      b.count - a.count ||
+      (a.state < b.state ? -1 : 1),
+  )
+  const rest = sorted.slice(mostStates)
+  if (rest.length === 0) return sorted
+  const count = rest.reduce((sum, tally) => sum + tally.count, 0)
+  return [...sorted.slice(0, mostStates), { state: 'other', meaning: 'unknown', count, filter: null }]
+}

@@ -1,0 +1,154 @@
+/** Finds what rejected a controller's request, from the error that the controller reported. */
+import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
+import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
+import { listAt, textAt } from '#shared/kube/index.ts'
+import { type Explanation, explanation, idOfObject, linkOf, type RuleContext, unlinked } from './causes.ts'
+import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
+
+interface FailedRequest {
+  /** The object that reports the error. */
+  readonly object: LinkedObject
+  /** Completes "Policy X denies …". */
+  readonly action: string
+  readonly message: string
+  readonly since: number
+}
+
+interface Blocker {
+  readonly code: string
+  readonly kind: KindName
+  readonly name: string
+  readonly title: string
+  readonly errorKey?: string
+}
+
+export const admissionGroup = 'admissionregistration.k8s.io'
+
+/** Null if the error names nothing that rejects requests. */
+export function blockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
+  const { object, message, since } = request
+  if (message === '') return null
+  const blockers = findDenials(message).flatMap(denial =>
+    denial.isWarning ? [] : (blockerOf(denial, request, context) ?? []),
+  )
+  if (blockers[0] === undefined) return null
+  const { code, kind, name, title } = blockers[0]
+  const responsible = objectNamed(kind, object.namespace, name, context)
+  if (object.ref !== null && context.reader.isMissing(linkOf(context.reader, responsible)))
+    return explanation('retry', object, {
+      title: `${object.kind} ${object.name} is waiting for its controller to retry`,
+      detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
+      since,
+    })
+  return {
+    ...explanation(code, responsible, {
+      title,
+      detail: withoutPrefix(message),
+      since,
+      key: `${responsible.namespace}|${title}`,
+    }),
+    blockedId: idOfObject(object),
+    errorKeys: blockers.flatMap(({ errorKey }) => errorKey ?? []),
+  }
+}
+
+/** Removes the part of an error that the title already states. */
+export function withoutPrefix(message: string): string {
+  return message.replace(
+    /^(Error creating: |create Pod \S+ in StatefulSet \S+ failed error: )?(pods "[^"]*" is forbidden: )?(\w*[Pp]olicy '[^']+' with binding '[^']+' denied request: |admission webhook "[^"]+" denied the request: (?=\S))?/i,
+    '',
+  )
+}
+
+export function objectNamed(
+  kind: KindName,
+  namespace: string,
+  name: string,
+  { reader }: RuleContext,
+): LinkedObject {
+  const link = linkByName(reader.api, kind, namespace, name)
+  const [fact] = reader.find(link).facts
+  return fact === undefined ? unlinked(link) : linkedObject(fact)
+}
+
+function blockerOf(denial: Denial, { object, action }: FailedRequest, context: RuleContext): Blocker | null {
+  const { webhook, failure, kind, name } = denial.who
+  const isFailing = isMalfunction(denial)
+  const { namespace } = object
+  if (webhook !== undefined) {
+    const configuration = objectsOf(webhookKinds, '', context).find(fact =>
+      listAt(fact.object, 'webhooks').some(each => textAt(each, 'name') === webhook),
+    )
+    return {
+      code: 'webhook',
+      kind: configuration?.kind ?? { group: admissionGroup, kind: 'Webhook' },
+      name: configuration?.name ?? webhook,
+      title: `Webhook ${webhook} ${isFailing ? 'failed and blocked' : 'denies'} ${action}`,
+      ...(isFailing && { errorKey: `webhook|${webhook}` }),
+    }
+  }
+  if (failure?.type === 'conversion') {
+    const info = context.reader.api.findKind(failure.group, failure.kind)
+    return (
+      info &&
+      backend(
+        'conversion',
+        { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
+        `${info.resource}.${info.group}`,
+        `The conversion webhook of ${info.kind} blocks ${action}`,
+      )
+    )
+  }
+  if (failure?.type === 'discovery') {
+    const apiService = objectsOf([{ group: 'apiregistration.k8s.io', kind: 'APIService' }], '', context).find(
+      fact =>
+        (failure.version === '' ? fact.name.replace(/^\w+/, '') : fact.name) ===
+        `${failure.version}.${failure.group}`,
+    )
+    return apiService
+      ? backend(
+          'apiService',
+          apiService.kind,
+          apiService.name,
+          `APIService ${apiService.name} blocks ${action}`,
+        )
+      : null
+  }
+  if (kind.endsWith('AdmissionPolicy'))
+    return {
+      ...{ code: 'policy', kind: { group: admissionGroup, kind }, name },
+      title: `Policy ${name} denies ${action}`,
+      ...(isFailing && { errorKey: `policy|${name}` }),
+    }
+  if (kind === 'ResourceQuota')
+    return { code: 'quota', kind: { group: '', kind }, name, title: `${kind} ${name} blocks ${action}` }
+  if (kind === 'PodSecurity')
+    return {
+      code: 'podSecurity',
+      kind: kinds.namespace,
+      name: namespace,
+      title: `The Pod Security level of namespace ${namespace} denies ${action}`,
+    }
+  // The message does not name the LimitRange, so it is certain only if the namespace has just one.
+  const [range, other] =
+    kind === 'LimitRanger' ? objectsOf([{ group: '', kind: 'LimitRange' }], namespace, context) : []
+  return range && !other
+    ? {
+        code: 'limitRange',
+        kind: range.kind,
+        name: range.name,
+        title: `LimitRange ${range.name} denies ${action}`,
+      }
+    : null
+}
+
+function backend(code: string, kind: KindName, name: string, title: string): Blocker {
+  return { code, kind, name, title, errorKey: `${kind.kind}|${name}` }
+}
+
+function objectsOf(wanted: readonly KindName[], namespace: string, { reader }: RuleContext): readonly Fact[] {
+  return wanted.map(kindFor).flatMap(kind => {
+    reader.loader.require(kind, namespace)
+    return [...reader.graph.ofKind(kind)].filter(fact => fact.namespace === namespace)
+  })
+}

@@ -1,0 +1,105 @@
+import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
+import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
+import { foldIntoCards, type Picture } from './cards.ts'
+import { worse } from './causes.ts'
+import { isProblem } from './facts.ts'
+
+type NodeFields = Pick<MapNode, 'id' | 'type' | 'kind' | 'title' | 'health'> & Partial<MapNode>
+
+const maxEdgesPerNode = 3
+
+/** The nodes and edges of one group, up to a limit. */
+export class Canvas {
+  readonly #maxNodes: number
+  readonly #nodes = new Map<string, MapNode>()
+  readonly #edges = new Map<string, MapEdge>()
+  /** Nodes whose failure is history, and does not count toward the nodes above. */
+  readonly superseded = new Set<string>()
+  /** Nodes that become cards. */
+  readonly workloads = new Set<string>()
+  omitted = 0
+
+  constructor(maxNodes: number) {
+    this.#maxNodes = maxNodes
+  }
+
+  get room(): number {
+    return this.#maxNodes - this.#nodes.size
+  }
+
+  /** False if the canvas is full. */
+  add(fields: NodeFields): boolean {
+    if (this.#nodes.has(fields.id)) return true
+    if (this.room <= 0) {
+      this.omitted += fields.count ?? 1
+      return false
+    }
+    const defaults = {
+      detail: '',
+      object: null,
+      count: 1,
+      below: null,
+      cause: null,
+      stack: null,
+      isSubject: false,
+      isMatch: false,
+    }
+    this.#nodes.set(fields.id, { ...defaults, ...fields })
+    return true
+  }
+
+  connect(from: string | undefined, to: string | undefined, relation: Relation): void {
+    if (
+      from === undefined ||
+      to === undefined ||
+      from === to ||
+      this.#edges.size >= this.#maxNodes * maxEdgesPerNode
+    )
+      return
+    const key = `${from}\n${to}`
+    if (!this.#edges.has(key) && this.#nodes.has(from) && this.#nodes.has(to))
+      this.#edges.set(key, { from, to, type: edgeTypes[relation], label: relation })
+  }
+
+  /** Computes the worst health below each node. With `problemsOnly`, keeps only the paths to problems. */
+  finish({ problemsOnly, expanded }: MapOptions, maxShown = this.#maxNodes): Picture {
+    const edges = [...this.#edges.values()]
+    const incoming = Map.groupBy(
+      edges.filter(edge => this.#isDependency(edge)),
+      edge => edge.to,
+    )
+    const below = new Map<string, HealthState | null>()
+    const raise = (id: string, state: HealthState | null, origin: string): void => {
+      for (const { from } of incoming.get(id) ?? []) {
+        const before = below.get(from) ?? null
+        if (from === origin || worse(before, state) === before) continue
+        below.set(from, state)
+        raise(from, state, origin)
+      }
+    }
+    for (const { id, health } of this.#nodes.values())
+      if (!this.superseded.has(id)) raise(id, health.state, id)
+    const nodes = [...this.#nodes.values()].map(node => ({ ...node, below: below.get(node.id) ?? null }))
+    const { workloads, superseded } = this
+    const picture = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
+    const leadsToProblem = (node: MapNode): boolean =>
+      node.isSubject || isProblem(node.health.state) || isProblem(node.below) || node.cause !== null
+    const wanted = [
+      ...picture.nodes.filter(leadsToProblem),
+      ...(problemsOnly ? [] : picture.nodes.filter(node => !leadsToProblem(node))),
+    ]
+    for (const { count } of wanted.splice(maxShown)) this.omitted += count
+    const kept = new Set(wanted.map(({ id }) => id))
+    return {
+      nodes: picture.nodes.filter(({ id }) => kept.has(id)),
+      edges: picture.edges.filter(({ from, to }) => kept.has(from) && kept.has(to)),
+    }
+  }
+
+  /** A NetworkPolicy, autoscaler or RoleBinding applies to its target, and still works when the target fails. */
+  #isDependency({ from, to, type, label }: MapEdge): boolean {
+    if (this.#nodes.get(to)?.type === 'missing') return true
+    if (type === 'selects') return this.#nodes.get(from)?.kind === 'Service'
+    return type !== 'scales' && label !== 'grants to' && label !== 'exempts from'
+  }
+}

@@ -1,0 +1,127 @@
+/** Folds what belongs to a workload into the workload's card. */
+import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
+import type { HealthState } from '#shared/kinds/index.ts'
+import { idOfObject, worse } from './causes.ts'
+import { isProblem } from './facts.ts'
+
+export type Picture = Pick<MapGroup, 'nodes' | 'edges'>
+
+/** All sets contain node IDs. */
+interface FoldOptions {
+  readonly workloads: ReadonlySet<string>
+  readonly expanded: ReadonlySet<string>
+  readonly superseded: ReadonlySet<string>
+}
+
+/** The parts of each workload, by the workload's ID. Workloads can share a part. */
+type Parts = ReadonlyMap<string, ReadonlySet<MapNode>>
+
+/** An object that blocks a request has a separate node, which shows that effect. */
+export const blockerId = (objectId: string): string => `${objectId}!`
+
+/** A part stays visible if its card is expanded, or if it explains a problem or matches the search. */
+export function foldIntoCards(picture: Picture, options: FoldOptions): Picture {
+  const byId = new Map(picture.nodes.map(node => [node.id, node]))
+  const parts = findParts(picture.edges, byId, options.workloads)
+  const cardsOf = new Map<string, string[]>()
+  for (const [card, members] of parts)
+    for (const { id } of members) cardsOf.set(id, [...(cardsOf.get(id) ?? []), card])
+  const responsible = new Set(picture.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
+  const usedElsewhere = partsUsedElsewhere(picture.edges, cardsOf, options.workloads)
+  const isFolded = (node: MapNode): boolean =>
+    (!responsible.has(node.id) || byId.has(blockerId(node.id))) &&
+    !usedElsewhere.has(node.id) &&
+    (options.superseded.has(node.id) || !showsProblem(node)) &&
+    cardsOf
+      .get(node.id)
+      ?.every(card => !options.expanded.has(card) && (!node.isMatch || byId.get(card)?.isMatch)) === true
+  const folded = new Set(picture.nodes.filter(isFolded).map(({ id }) => id))
+  const cards = picture.nodes
+    .filter(({ id }) => parts.has(id))
+    .map(node => withCard(node, [...(parts.get(node.id) ?? [])], folded, options))
+    .sort((a, b) => (a.title < b.title ? -1 : 1))
+  return {
+    nodes: [...cards, ...picture.nodes.filter(({ id }) => !parts.has(id) && !folded.has(id))],
+    edges: reroute(picture.edges, cardsOf, folded),
+  }
+}
+
+/** ReplicaSets and PodDisruptionBudgets only repeat the problem of their Pods. */
+function showsProblem({ kind, cause, health }: MapNode): boolean {
+  return (
+    kind !== 'ReplicaSet' && kind !== 'PodDisruptionBudget' && (cause !== null || health.state === 'degraded')
+  )
+}
+
+/** What a workload owns or uses, what selects or scales it, and the roles of its ServiceAccount. */
+function findParts(
+  edges: readonly MapEdge[],
+  byId: ReadonlyMap<string, MapNode>,
+  workloads: ReadonlySet<string>,
+): Parts {
+  const isAttachment = ({ type, label }: MapEdge): boolean =>
+    type === 'selects' || type === 'scales' || label === 'grants to'
+  const steps = Map.groupBy(edges, edge => (isAttachment(edge) ? edge.to : edge.from))
+  const partsOf = (workload: string): ReadonlySet<MapNode> => {
+    const ids = new Set([workload])
+    for (const id of ids)
+      for (const { from, to } of steps.get(id) ?? []) {
+        const next = from === id ? to : from
+        if (!workloads.has(next)) ids.add(next)
+      }
+    return new Set([...ids].slice(1).flatMap(id => byId.get(id) ?? []))
+  }
+  return new Map([...workloads].map(id => [id, partsOf(id)]))
+}
+
+/** Parts with an edge that would be wrong if it ended at the card, such as the TLS Secret of an Ingress. */
+function partsUsedElsewhere(
+  edges: readonly MapEdge[],
+  cardsOf: ReadonlyMap<string, readonly string[]>,
+  workloads: ReadonlySet<string>,
+): ReadonlySet<string> {
+  const owners = new Set(
+    edges.filter(({ type, to }) => type === 'owns' && workloads.has(to)).map(({ from }) => from),
+  )
+  const isOutside = (id: string): boolean => !cardsOf.has(id) && !workloads.has(id) && !owners.has(id)
+  return new Set(edges.filter(({ type, from }) => type !== 'routes' && isOutside(from)).map(({ to }) => to))
+}
+
+/** A route to a folded Service ends at the card, and an edge between two parts starts at the card. */
+function reroute(
+  edges: readonly MapEdge[],
+  cardsOf: ReadonlyMap<string, readonly string[]>,
+  folded: ReadonlySet<string>,
+): readonly MapEdge[] {
+  const moved = edges.flatMap(edge => {
+    const targets = cardsOf.get(edge.to) ?? []
+    if (folded.has(edge.to))
+      return edge.type === 'routes' && !folded.has(edge.from) ? targets.map(to => ({ ...edge, to })) : []
+    if (!folded.has(edge.from)) return [edge]
+    return targets.filter(card => cardsOf.get(edge.from)?.includes(card)).map(from => ({ ...edge, from }))
+  })
+  return [...new Map(moved.map(edge => [`${edge.from}\n${edge.to}`, edge])).values()]
+}
+
+function withCard(
+  node: MapNode,
+  parts: readonly MapNode[],
+  folded: ReadonlySet<string>,
+  { expanded, superseded }: FoldOptions,
+): MapNode {
+  const total = (nodes: readonly MapNode[]): number => nodes.reduce((sum, { count }) => sum + count, 0)
+  const hidden = parts.filter(({ id }) => folded.has(id))
+  const card: WorkloadCard = {
+    isExpanded: expanded.has(node.id),
+    pods: total(parts.filter(({ kind, id }) => kind === 'Pod' && !superseded.has(id))),
+    services: parts
+      .filter(({ kind, type }) => kind === 'Service' && type === 'object')
+      .flatMap(({ object }) => object ?? []),
+    folded: total(hidden),
+  }
+  // Folding must not hide that a part is pending or could not be read.
+  let below: HealthState | null = node.below
+  for (const { id, health } of hidden)
+    if (isProblem(health.state) && !superseded.has(id)) below = worse(below, health.state)
+  return { ...node, below, card }
+}

@@ -1,0 +1,91 @@
+/** Building blocks for the diagnosis rules. */
+import type { Cause, Effect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
+import { printLabelSelector } from '#shared/kube/index.ts'
+import { type Fact, type Link, linkByName, linkedObject } from './facts.ts'
+import type { ClusterReader } from './reader.ts'
+
+export interface Explanation {
+  readonly cause: Cause
+  /** Defaults to `failing` for a degraded cause, and to `stuck` otherwise. */
+  readonly effect?: Effect
+  /** The objects between the symptom and the responsible object. */
+  readonly chain?: readonly LinkedObject[]
+  /** The `errorKey` of each failure that would explain this cause. */
+  readonly errorKeys?: readonly string[]
+  /** The ID of the object whose request the responsible object rejects. */
+  readonly blockedId?: string
+}
+
+export interface RuleContext {
+  readonly reader: ClusterReader
+  readonly now: number
+  explain(fact: Fact): Explanation | null
+}
+
+export const minutes = 60_000
+
+const severity: Readonly<Record<HealthState, number>> = {
+  healthy: 1,
+  suspended: 2,
+  unknown: 3,
+  progressing: 4,
+  degraded: 5,
+}
+
+export function severityOf(state: HealthState | null): number {
+  return state === null ? 0 : severity[state]
+}
+
+export function worse(a: HealthState | null, b: HealthState | null): HealthState | null {
+  return severityOf(a) >= severityOf(b) ? a : b
+}
+
+interface CauseFields {
+  readonly title: string
+  readonly detail?: string | undefined
+  readonly since?: number | undefined
+  readonly state?: Cause['state']
+  /** Causes with the same code and key are one problem. Defaults to the responsible object. */
+  readonly key?: string
+}
+
+export function explanation(
+  code: string,
+  responsible: Fact | LinkedObject,
+  fields: CauseFields,
+): Explanation {
+  const { title, detail = '', since = 0, state = 'degraded' } = fields
+  const object = 'info' in responsible ? linkedObject(responsible) : responsible
+  const id = `${code}|${fields.key ?? `${object.kind}|${object.namespace}/${object.name}`}`
+  return { cause: { id, code, state, title, detail, responsible: object, since } }
+}
+
+/** An object that cannot be opened. */
+export function unlinked({ kind, namespace, name }: Link): LinkedObject {
+  return { kind: kind.kind, group: kind.group, namespace, name, ref: null }
+}
+
+export function idOfObject({ kind, ref, group, namespace, name }: LinkedObject): string {
+  return `${ref?.resource.group ?? group ?? ''}/${kind}|${namespace}/${name}`
+}
+
+export function linkOf(
+  { api }: ClusterReader,
+  { kind, ref, group = '', namespace, name }: LinkedObject,
+): Link {
+  return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
+}
+
+export function missingTarget(from: Fact | null, link: Link, since = 0): Explanation {
+  if (from !== null && link.selector !== null)
+    return explanation('selector', from, {
+      title: `${from.kind.kind} ${from.name} selects no Pods`,
+      detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
+    })
+  const place = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
+  return explanation('missing', unlinked(link), {
+    title: `${link.kind.kind} ${link.name} not found`,
+    detail: `Create ${link.kind.kind} ${link.name}${place}, or correct the reference to it.`,
+    since,
+  })
+}

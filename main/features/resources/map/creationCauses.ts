@@ -1,0 +1,67 @@
+/** Why the API server rejects the Pods of a workload. */
+
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { findDenials } from '#shared/admission/trace/denials.ts'
+import { type KindName, kinds } from '#shared/kinds/index.ts'
+import { admissionGroup, blockedRequest, objectNamed, withoutPrefix } from './blockedRequests.ts'
+import { type Explanation, explanation, missingTarget, type RuleContext } from './causes.ts'
+import { type Fact, linkByName, linkedObject, refOf } from './facts.ts'
+import { workloadOf } from './podCauses.ts'
+import type { Symptom } from './symptoms.ts'
+
+/** The messages of admission plugins that name a missing object. */
+const missingObjects: readonly (readonly [RegExp, KindName])[] = [
+  [/serviceaccount "([^"]+)" not found/, kinds.serviceAccount],
+  [/no PriorityClass with name (\S+) was found/, { group: 'scheduling.k8s.io', kind: 'PriorityClass' }],
+  [/RuntimeClass "([^"]+)" not found/, { group: 'node.k8s.io', kind: 'RuntimeClass' }],
+]
+
+export function creationCause(blocked: Fact, symptom: Symptom, context: RuleContext): Explanation {
+  const { message, since } = symptom
+  const named = blockedRequest({ object: linkedObject(blocked), action: 'new Pods', message, since }, context)
+  if (named !== null) return named
+  for (const [pattern, kind] of missingObjects) {
+    const name = pattern.exec(message)?.[1]
+    if (name !== undefined)
+      return missingTarget(blocked, linkByName(context.reader.api, kind, blocked.namespace, name), since)
+  }
+  const workload = workloadOf(blocked, context)
+  const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
+  return (
+    tracedCause(blocked, symptom, context) ??
+    explanation('create', workload, { title, detail: withoutPrefix(message), since })
+  )
+}
+
+/** A timeout or an invalid Pod names no webhook or policy, so a trace finds those that match the Pod. */
+function tracedCause(blocked: Fact, { message, since }: Symptom, context: RuleContext): Explanation | null {
+  const isTimeout = findDenials(message).some(({ who }) => who.failure?.type === 'timeout')
+  if (!isTimeout && !message.includes(' is invalid: ')) return null
+  const trace = context.reader.evidence.trace(`${blocked.id}|${blocked.uid}|${since}`, {
+    type: 'pod',
+    ref: refOf(blocked),
+  })
+  // If the Pod is invalid without any webhook, only a policy or the template can be the cause.
+  const suspects = (trace?.matches ?? []).filter(({ kind, webhook }) =>
+    isTimeout
+      ? webhook !== ''
+      : trace?.denial.includes(' is invalid: ')
+        ? webhook === ''
+        : kind.startsWith('Mutating'),
+  )
+  const chain = [...new Map(suspects.map(each => [each.kind + each.name, each])).values()].map(
+    ({ kind, name }) => objectNamed({ group: admissionGroup, kind }, '', name, context),
+  )
+  if (chain[0] === undefined) return null
+  const names = namesInWords([...new Set(suspects.map(({ name, webhook }) => webhook || name))])
+  const title = isTimeout
+    ? `New Pods time out in admission by ${names}`
+    : `New Pods are invalid after mutation by ${names}`
+  return {
+    ...explanation('create', chain[0], { title, detail: withoutPrefix(message), since, key: title }),
+    effect: 'blocked',
+    chain,
+    blockedId: blocked.id,
+    errorKeys: isTimeout ? suspects.map(({ webhook }) => `webhook|${webhook}`) : [],
+  }
+}

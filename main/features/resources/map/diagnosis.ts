@@ -1,0 +1,210 @@
+import { type Cause, healthLabel } from '#shared/kinds/index.ts'
+import { textAt } from '#shared/kube/index.ts'
+import { blockedRequest } from './blockedRequests.ts'
+import {
+  type Explanation,
+  explanation,
+  minutes,
+  missingTarget,
+  type RuleContext,
+  severityOf,
+} from './causes.ts'
+import { creationCause } from './creationCauses.ts'
+import { deletionCause } from './deletionCauses.ts'
+import {
+  byId,
+  claimKind,
+  type Fact,
+  isUnhealthy,
+  type Link,
+  linkedObject,
+  podKind,
+  sliceKind,
+} from './facts.ts'
+import { requiredLinks } from './graph.ts'
+import { isRoute } from './networkSpec.ts'
+import { podCause } from './podCauses.ts'
+import type { ClusterReader } from './reader.ts'
+import { RootCauses } from './rootCauses.ts'
+import { RouteCauses } from './routeCauses.ts'
+
+const stuckProgressMs = 15 * minutes
+/** Bounds the search below one object. Its other children are still diagnosed by themselves. */
+const maxChildren = 50
+/** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
+const syncErrors = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
+
+/** Finds the root causes at one moment. Results are cached, so use a new instance after every change. */
+export class Diagnosis implements RuleContext {
+  readonly reader: ClusterReader
+  readonly now: number
+  readonly roots: RootCauses
+  readonly #explanations = new Map<Fact, Explanation | null>()
+  readonly #routes: RouteCauses
+  readonly #isLoaded: boolean
+
+  constructor(reader: ClusterReader, now: number) {
+    this.reader = reader
+    this.now = now
+    this.#routes = new RouteCauses(reader)
+    this.#isLoaded = reader.isComplete
+    this.roots = new RootCauses(
+      reader.evidence.reports.flatMap(({ failures }) => failures),
+      this,
+    )
+  }
+
+  /** The problem that an object is part of. Every view shows this result. */
+  causeOf(fact: Fact): Cause | null {
+    return this.roots.causeOf(fact.id, this.explain(fact))
+  }
+
+  /** The cause that the object's own symptoms lead to. Null if it is fine, or has not had enough time to become so. */
+  readonly explain = (fact: Fact): Explanation | null => {
+    if (!this.reader.graph.suspects.has(fact)) return null
+    const known = this.#explanations.get(fact)
+    if (known !== undefined) return known
+    // Ends the recursion in a cycle of owners.
+    this.#explanations.set(fact, null)
+    const found = this.isSuperseded(fact) ? null : this.#find(fact)
+    this.#explanations.set(fact, found)
+    return found
+  }
+
+  /** Whether a failure is history: an ended Pod that was replaced, or a Job whose next run succeeded. */
+  isSuperseded(fact: Fact): boolean {
+    const { graph } = this.reader
+    const isFailedJob = fact.kind.key === 'batch/Job' && fact.health.state === 'degraded'
+    const owner = fact.symptom?.isFinished || isFailedJob ? graph.ownerOf(fact) : undefined
+    if (owner === undefined) return false
+    if (!isFailedJob)
+      return (
+        owner.podLabels !== null &&
+        (!isUnhealthy(owner) || (owner.kind.key === 'batch/Job' && this.isSuperseded(owner)))
+      )
+    if (!this.reader.isInScope(owner)) this.reader.requireChildren(owner)
+    return (
+      owner.kind.key === 'batch/CronJob' &&
+      graph.childrenOf(owner).some(job => job.created > fact.created && job.health.state === 'healthy')
+    )
+  }
+
+  #find(fact: Fact): Explanation | null {
+    const { symptom, kind } = fact
+    if (symptom?.type === 'deleting') return deletionCause(fact, symptom, this)
+    if (!isUnhealthy(fact)) return this.#brokenLink(fact)
+    if (kind === podKind) return symptom && podCause(fact, symptom, this)
+    // The Pods behind an EndpointSlice explain it.
+    if (kind === sliceKind) return null
+    if (kind === claimKind && fact.health.state === 'progressing') return this.#unboundClaim(fact)
+    if (!this.reader.isInScope(fact)) this.reader.requireChildren(fact)
+    const children = this.reader.graph.childrenOf(fact)
+    const { reason, message = '', since = 0 } = fact.health
+    const isSyncError = syncErrors.test(reason) && fact.links.some(({ relation }) => relation === 'manages')
+    return (
+      this.#rejectedPods(fact, children) ??
+      (isSyncError ? null : this.#inherited(fact, children)) ??
+      blockedRequest(
+        { object: linkedObject(fact), action: `${kind.kind} ${fact.name}`, message, since },
+        this,
+      ) ??
+      this.#brokenLink(fact) ??
+      this.#ownStatus(fact, children)
+    )
+  }
+
+  #unboundClaim(claim: Fact): Explanation | null {
+    const { reader } = this
+    const link = claim.links.find(({ relation }) => relation === 'uses class')
+    if (link !== undefined && reader.isMissing(link)) return missingTarget(claim, link, claim.created)
+    const title = `PVC ${claim.name} is not bound`
+    const warning = reader.warningOf(claim, 'ProvisioningFailed')
+    if (warning !== null)
+      return explanation('volume', claim, { title, detail: warning.message, since: claim.created })
+    const storageClass = link && reader.find(link).facts[0]
+    const isImmediate =
+      link === undefined ||
+      (storageClass !== undefined &&
+        textAt(storageClass.object, 'volumeBindingMode') !== 'WaitForFirstConsumer')
+    if (!isImmediate || this.now - claim.created < minutes) return null
+    return explanation('volume', claim, {
+      title,
+      detail: 'No PersistentVolume matches the claim, and none has been provisioned.',
+      since: claim.created,
+    })
+  }
+
+  /** A Deployment copies the failure from its ReplicaSet. Other workloads report it only in an event. */
+  #rejectedPods(fact: Fact, children: readonly Fact[]): Explanation | null {
+    if (fact.symptom?.type === 'createFailed') {
+      const child = children.find(({ symptom }) => symptom?.type === 'createFailed')
+      return (child && this.explain(child)) ?? creationCause(fact, fact.symptom, this)
+    }
+    if (!/^(apps\/(StatefulSet|DaemonSet)|batch\/Job)$/.test(fact.kind.key)) return null
+    const warning = this.reader.warningOf(fact, 'FailedCreate')
+    // A newer Pod shows that creation works again.
+    if (warning === null || children.some(({ kind, created }) => kind === podKind && created > warning.since))
+      return null
+    return creationCause(fact, { ...warning, since: warning.first ?? warning.since }, this)
+  }
+
+  /** The worst cause among the objects that this one owns, manages or protects. */
+  #inherited(fact: Fact, children: readonly Fact[]): Explanation | null {
+    const managed = fact.links
+      .filter(({ relation }) => relation === 'manages' || fact.kind.key === 'policy/PodDisruptionBudget')
+      .flatMap(link => this.#targets(fact, link))
+    let worst: Explanation | null = null
+    for (const child of [...children, ...managed].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
+      const found = this.explain(child)
+      if (severityOf(found?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = found
+    }
+    return worst
+  }
+
+  #targets(fact: Fact, link: Link): readonly Fact[] {
+    return !this.reader.isInScope(fact) || this.reader.loader.has(link.kind, link.namespace)
+      ? this.reader.find(link).facts
+      : []
+  }
+
+  #brokenLink(fact: Fact): Explanation | null {
+    const links = requiredLinks(fact)
+    const broken = links.find(link => this.reader.isMissing(link))
+    if (broken !== undefined) return missingTarget(fact, broken)
+    if (isRoute(fact.kind)) return this.#routes.explain(fact)
+    // Without this, every update would check the references of all healthy objects again.
+    const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
+    if (this.reader.isInScope(fact) && !isUnhealthy(fact) && !targetIds.includes('') && this.#isLoaded)
+      this.reader.graph.clearSuspect(fact, targetIds)
+    return null
+  }
+
+  #ownStatus(fact: Fact, children: readonly Fact[]): Explanation | null {
+    const { health, kind } = fact
+    const { state, reason, message, since } = health
+    const title = `${kind.kind} ${fact.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
+    if (state === 'degraded') {
+      // A workload has no ready Pod at first. If one of its Pods gets stuck, that Pod reports it.
+      const isStarting = reason === '' && (children.some(isUnhealthy) || this.now - fact.created < minutes)
+      return isStarting
+        ? null
+        : explanation(kind.key === '/Node' ? 'node' : 'status', fact, { title, detail: message, since })
+    }
+    const warning = kind.key === '/Service' ? this.reader.warningOf(fact, 'SyncLoadBalancerFailed') : null
+    if (warning !== null) return explanation('status', fact, { title, detail: warning.message, since })
+    // Otherwise a workload that reports no status would count as a cluster without problems.
+    if (
+      state === 'unknown' &&
+      since === undefined &&
+      (fact.created === 0 || this.now - fact.created > minutes)
+    )
+      return explanation('status', fact, { title, detail: message, state })
+    if (since === undefined || this.now - since < stuckProgressMs || kind.key === 'batch/Job') return null
+    return explanation('status', fact, {
+      title,
+      detail: message,
+      since,
+      state: state === 'unknown' ? state : 'progressing',
+    })
+  }
+}

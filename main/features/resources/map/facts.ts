@@ -1,0 +1,264 @@
+/** Reduces each watched object to the few fields that maps and diagnoses need. */
+
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { FactStore } from '#main/cluster/live/index.ts'
+import type { Received, StoreKind } from '#main/cluster/watch/index.ts'
+import {
+  type Application,
+  applicationOf,
+  endpointsOfSlice,
+  type Health,
+  type HealthState,
+  healthOf,
+  isBuiltInGroup,
+  type KindName,
+  kindInfo,
+  kinds,
+  type LinkedObject,
+  ownersOf,
+  podSpecOf,
+  type Reference,
+  referencesOf,
+  selectorAt,
+} from '#shared/kinds/index.ts'
+import {
+  apiVersionOf,
+  at,
+  isEqual,
+  type KubeObject,
+  listAt,
+  type ObjectRef,
+  parseApiVersion,
+  printLabelSelector,
+  type ResourceInfo,
+  textAt,
+  textsAt,
+} from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
+import { networkSpecOf } from './networkSpec.ts'
+import { type Symptom, symptomOf } from './symptoms.ts'
+
+export type Labels = Readonly<Record<string, string>>
+
+/** A kind with its `group/Kind` key. There is one instance for each kind. */
+export interface Kind extends KindName {
+  readonly key: string
+}
+
+/** A reference with the ID of its target. */
+export interface Link extends Reference {
+  readonly id: string
+  readonly kind: Kind
+  /** Empty unless the link is an owner reference. */
+  readonly uid: string
+}
+
+export interface Fact {
+  /** `group/Kind|namespace/name`. */
+  readonly id: string
+  readonly kind: Kind
+  readonly info: ResourceInfo
+  readonly namespace: string
+  readonly name: string
+  readonly uid: string
+  readonly created: number
+  readonly labels: Labels
+  /** The labels of a Pod or of a Pod template. Null for other kinds. */
+  readonly podLabels: Labels | null
+  /** The label selector of a built-in workload, or an empty string. */
+  readonly selector: string
+  /** The controller first. For an Event, the object that it is about. */
+  readonly owners: readonly Link[]
+  readonly links: readonly Link[]
+  readonly application: Application | null
+  readonly health: Health
+  readonly symptom: Symptom | null
+  /** A Pod or Job that has ended, and so cannot back a Service. */
+  readonly isFinished: boolean
+  /** A revision, host name or size to show beside the name. */
+  readonly detail: string
+  /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
+  readonly endpoints: readonly string[]
+  readonly networkSpec: unknown
+  /** Kept only for the few kinds whose fields are read later. */
+  readonly object: KubeObject | null
+}
+
+const knownKinds = new Map<string, Kind>()
+const none: readonly never[] = []
+const noLabels: Labels = {}
+const keepsObject = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
+
+export function kindFor({ group, kind }: KindName): Kind {
+  const key = `${group}/${kind}`
+  const known = knownKinds.get(key) ?? { group, kind, key }
+  // Owner references can name any kind, so the cache needs a limit.
+  if (knownKinds.size < 10_000) knownKinds.set(key, known)
+  return known
+}
+
+export const podKind = kindFor(kinds.pod)
+export const eventKind = kindFor(kinds.event)
+export const sliceKind = kindFor(kinds.endpointSlice)
+export const secretKind = kindFor(kinds.secret)
+export const claimKind = kindFor(kinds.volumeClaim)
+
+export function idOf(kind: Kind, namespace: string, name: string): string {
+  return `${kind.key}|${namespace}/${name}`
+}
+
+export function linkTo(api: ApiClient, reference: Reference, uid = ''): Link {
+  const { relation, name, selector, isOptional } = reference
+  const kind = kindFor(reference.kind)
+  const namespace = api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : reference.namespace
+  return { id: idOf(kind, namespace, name), relation, kind, namespace, name, selector, isOptional, uid }
+}
+
+/** A link to an object that is known by name only. */
+export function linkByName(api: ApiClient, kind: KindName, namespace: string, name: string, uid = ''): Link {
+  return linkTo(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
+}
+
+export function refOf({ info: { group, version, resource }, namespace, name }: Fact): ObjectRef {
+  return { resource: { group, version, resource }, namespace, name }
+}
+
+export function linkedObject(fact: Fact): LinkedObject {
+  return { kind: fact.kind.kind, namespace: fact.namespace, name: fact.name, ref: refOf(fact) }
+}
+
+export function isProblem(state: HealthState | null): boolean {
+  return state === 'degraded' || state === 'progressing' || state === 'unknown'
+}
+
+export function isUnhealthy({ health, symptom }: Fact): boolean {
+  return symptom !== null || isProblem(health.state)
+}
+
+/** @param previous replicas arrive one after another, and share their equal fields to save memory */
+export function factOf(
+  api: ApiClient,
+  info: ResourceInfo,
+  item: Received,
+  previous: Fact | null = null,
+): Fact | null {
+  if (item.object === null) return null
+  // PartialObjectMetadata and list items lack the real kind.
+  const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
+  const { namespace, name, uid, created } = item
+  const kind = kindFor(info)
+  const health = reuse(healthOf(object), previous?.health)
+  const symptom = symptomOf(kind, object, health)
+  if (kind === eventKind && symptom === null) return null
+  const labels = reuse(textsAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
+  const podLabels = kind === podKind ? labels : templateLabels(kind, object)
+  return {
+    id: idOf(kind, namespace, name),
+    kind,
+    info,
+    namespace,
+    name,
+    uid,
+    created,
+    labels,
+    podLabels,
+    selector:
+      podLabels === null || kind === podKind || !isBuiltInGroup(kind.group)
+        ? ''
+        : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
+    owners: reuse(ownerLinks(api, kind, object), previous?.owners),
+    links: referenceLinks(api, object, previous?.links ?? none),
+    application: reuse(
+      applicationOf(object) ??
+        (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
+      previous?.application,
+    ),
+    health,
+    symptom,
+    isFinished:
+      /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
+      (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
+    detail: truncate(detailOf(kind, object), 100),
+    endpoints:
+      kind === sliceKind
+        ? endpointsOfSlice(object)
+            .filter(({ isReady }) => isReady)
+            .map(({ pod, addresses }) => pod?.name ?? addresses.join())
+        : none,
+    networkSpec: reuse(networkSpecOf(kind, object), previous?.networkSpec),
+    object: keepsObject.test(kind.key) ? object : null,
+  }
+}
+
+function templateLabels(kind: Kind, object: KubeObject): Labels | null {
+  if (at(podSpecOf(object), 'containers') === undefined) return null
+  return textsAt(object, ...(kindInfo(kind).podTemplate ?? ['spec', 'template']), 'metadata', 'labels')
+}
+
+function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
+  const namespace = object.metadata.namespace ?? ''
+  if (kind === eventKind) {
+    const about = at(object, 'involvedObject')
+    const target = { group: parseApiVersion(textAt(about, 'apiVersion')).group, kind: textAt(about, 'kind') }
+    return [linkByName(api, target, namespace, textAt(about, 'name'), textAt(about, 'uid'))]
+  }
+  const service = kind === sliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
+  if (service !== '') return [linkByName(api, kinds.service, namespace, service)]
+  // A node owns its static Pods, but they are not part of it.
+  const owners = ownersOf(object).filter(owner => kind !== podKind || owner.kind.kind !== 'Node')
+  if (owners.length === 0) return none
+  return owners
+    .toSorted((a, b) => Number(b.isController) - Number(a.isController))
+    .map(owner => linkByName(api, owner.kind, namespace, owner.name, owner.uid))
+}
+
+function referenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
+  const links = new Map<string, Link>()
+  for (const reference of referencesOf(object)) {
+    const link = reuse(linkTo(api, reference), reusable[links.size])
+    if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
+  }
+  return links.size === 0 ? none : [...links.values()]
+}
+
+function reuse<Value>(value: Value, existing: Value | undefined): Value {
+  return existing !== undefined && isEqual(value, existing) ? existing : value
+}
+
+function detailOf(kind: Kind, object: KubeObject): string {
+  const revision = textAt(object, 'metadata', 'annotations', 'deployment.kubernetes.io/revision')
+  if (kind.kind === 'ReplicaSet' && revision !== '') return `revision ${revision}`
+  if (kind === claimKind) return textAt(object, 'spec', 'resources', 'requests', 'storage')
+  if (kind.kind === 'CronJob') return textAt(object, 'spec', 'schedule')
+  if (kind.kind === 'Ingress') return textAt(listAt(object, 'spec', 'rules')[0], 'host')
+  return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
+}
+
+function storeKind(form: 'objects' | 'metadata'): StoreKind<FactStore<Fact>> {
+  return {
+    form,
+    create: (api, { resource }) => {
+      const info = api.find(resource)
+      let previous: Fact | null = null
+      return new FactStore(item => {
+        previous = info && factOf(api, info, item, previous)
+        return previous
+      })
+    },
+  }
+}
+
+const objectStores = storeKind('objects')
+const metadataStores = storeKind('metadata')
+
+/** The content of these kinds is large or secret, and has no health or references. */
+const metadataOnly =
+  /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
+
+export function storesFor(kind: Kind): StoreKind<FactStore<Fact>> {
+  return metadataOnly.test(kind.key) ? metadataStores : objectStores
+}
+
+export function byId(a: Fact, b: Fact): number {
+  return a.id < b.id ? -1 : 1
+}

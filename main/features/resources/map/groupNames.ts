@@ -1,0 +1,25 @@
+import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
+import type { Fact } from './facts.ts'
+
+export interface GroupName {
+  readonly id: string
+  readonly title: string
+  readonly application: Application | null
+  readonly namespace: string
+}
+
+export interface Group extends GroupName {
+  readonly members: Map<string, Fact>
+}
+
+/** The group of an application, or of the objects in a namespace that have none. */
+export function nameOfGroup(application: Application | null, namespace: string): GroupName {
+  return application === null
+    ? { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }
+    : {
+        id: applicationGroupId(application),
+        title: application.name,
+        application,
+        namespace: application.namespace,
+      }
+}

@@ -1,0 +1,78 @@
+/**
+ * The resource map and the problem list. Watches fill a graph of small facts (`graph.ts`), `diagnosis.ts`
+ * finds root causes in it, and `drawing.ts` turns the visible part into nodes and edges.
+ */
+
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { sharedState } from '#main/cluster/live/index.ts'
+import type { Watches } from '#main/cluster/watch/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import { isNotInDump } from '#shared/errors/index.ts'
+import type { HandlersOf, ResourceMap } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import type { EvidenceSources } from './evidence.ts'
+import { type Compute, LiveGraph, type LiveGraphSetup } from './liveGraph.ts'
+import { objectMap } from './objectMap.ts'
+import { findProblems } from './problems.ts'
+import { type MapContent, ScopeMap } from './scopeMap.ts'
+
+interface GraphSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'share'>
+  readonly clock: Clock
+  readonly evidence: EvidenceSources
+  /** The time of a snapshot in milliseconds since the epoch. Null for a cluster. */
+  readonly takenAt: (context: ContextId) => number | null
+}
+
+const mapIntervalMs = 100
+const problemsIntervalMs = 500
+
+export function createGraph({
+  contexts,
+  watches,
+  clock,
+  takenAt,
+  evidence,
+}: GraphSetup): HandlersOf<'graph'> {
+  const setupOf = (context: ContextId, notify: () => void): LiveGraphSetup => ({
+    api: contexts.get(context),
+    watches,
+    clock,
+    notify,
+    evidence,
+    now: () => takenAt(context) ?? clock.now(),
+  })
+  const background = sharedState(
+    ({ context }, notify) =>
+      new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems({ isBackground: true })),
+  )
+  return {
+    'graph.map': ({ context, scope, options: initial }, notify) => {
+      let options = initial
+      const groups = new ScopeMap(scope.type === 'namespace' ? scope.namespace : '')
+      const compute: Compute<MapContent> =
+        scope.type === 'object'
+          ? objectMap(scope, () => options)
+          : (...args) => groups.compute(...args, options)
+      const live = new LiveGraph(setupOf(context, notify), mapIntervalMs, compute)
+      return {
+        take: () => withoutAbsentKinds(live.take()),
+        update: next => {
+          options = next
+          live.update()
+        },
+        close: () => live.close(),
+      }
+    },
+    'graph.problems': ({ context, ...options }, notify) =>
+      options.isBackground
+        ? background(contexts.get(context), notify)
+        : new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems(options)),
+  }
+}
+
+/** A snapshot lacks most kinds. Its map marks the affected references as unknown instead of listing the kinds. */
+function withoutAbsentKinds(map: ResourceMap | undefined): ResourceMap | undefined {
+  return map && { ...map, unreadable: map.unreadable.filter(({ error }) => !isNotInDump(error)) }
+}

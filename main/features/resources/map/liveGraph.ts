@@ -1,0 +1,133 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type Slicer, diagnosisSlicer as slicer, type Watches } from '#main/cluster/watch/index.ts'
+import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
+import type { Coverage } from '#shared/ipc/index.ts'
+import type { EvidenceSources } from './evidence.ts'
+import { ClusterReader } from './reader.ts'
+
+export interface LiveGraphSetup {
+  readonly api: ApiClient
+  readonly watches: Pick<Watches, 'share'>
+  readonly clock: Clock
+  readonly notify: () => void
+  readonly evidence: EvidenceSources
+  /** The current time, or the time of a snapshot. */
+  readonly now: () => number
+}
+
+/** Computes a value from the graph. It must pause whenever the slicer's time is spent. */
+export type Compute<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
+
+const loadingIntervalMs = 20
+/** Grace periods end without a watch event. */
+const refreshMs = 10_000
+
+/** A stream that recomputes its value after changes, at most once per interval, and sends it if it differs. */
+export class LiveGraph<Value extends Partial<Coverage>> {
+  readonly #setup: LiveGraphSetup
+  readonly #intervalMs: number
+  readonly #compute: Compute<Value>
+  readonly #reader: ClusterReader
+  readonly #unsubscribe: Unsubscribe
+  #timer: Timer | null = null
+  #isChanged = true
+  #isBusy = false
+  #isClosed = false
+  #sent = ''
+  #generation = 0
+  #next: (Value & Coverage) | undefined
+  #failure: unknown
+
+  constructor(setup: LiveGraphSetup, intervalMs: number, compute: Compute<Value>) {
+    const { api, watches, clock } = setup
+    this.#setup = setup
+    this.#intervalMs = intervalMs
+    this.#compute = compute
+    this.#reader = new ClusterReader({ api, watches, changed: () => this.changed() }, clock, setup.evidence)
+    this.#unsubscribe = api.discovery.subscribe(() => {
+      this.#reader.loader.refreshKinds()
+      this.changed()
+    })
+    this.changed()
+  }
+
+  changed(): void {
+    this.#isChanged = true
+    if (this.#isBusy || this.#isClosed) return
+    this.#isBusy = true
+    this.#timer?.cancel()
+    setImmediate(() => void this.#run())
+  }
+
+  /** Call when the options change. The renderer drops older values, so the next one is sent even if it is equal. */
+  update(): void {
+    this.#generation++
+    this.#sent = ''
+    this.#next = undefined
+    this.changed()
+  }
+
+  take(): (Value & Coverage) | undefined {
+    if (this.#failure !== undefined) throw this.#failure
+    const value = this.#next
+    this.#next = undefined
+    return value
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#timer?.cancel()
+    this.#unsubscribe()
+    this.#reader.close()
+  }
+
+  async #run(): Promise<void> {
+    const { clock, notify } = this.#setup
+    try {
+      const pauseMs = this.#isClosed ? 0 : await this.#recompute()
+      // A running computation may have started watches after `close`.
+      if (this.#isClosed) return this.#reader.close()
+      if (this.#next !== undefined) notify()
+      this.#timer = clock.after(pauseMs, () => {
+        this.#isBusy = false
+        if (this.#isChanged) this.changed()
+        else this.#timer = clock.after(refreshMs, () => this.changed())
+      })
+    } catch (error) {
+      // Rethrown by take(), where the router reports it.
+      this.#failure = error
+      if (this.#isClosed) this.#reader.close()
+      else notify()
+    }
+  }
+
+  /** Returns how long to wait before the next computation. Slow computations run less often. */
+  async #recompute(): Promise<number> {
+    const { clock, now } = this.#setup
+    while (this.#reader.evidence.openNext()) await slicer.pause()
+    await this.#reader.loader.update(slicer)
+    this.#isChanged = false
+    this.#reader.evidence.update()
+    const began = clock.elapsed()
+    const generation = this.#generation
+    const computed = await this.#compute(this.#reader, now(), slicer)
+    const value = { ...computed, ...combineCoverage([this.#reader.settle(), computed]) }
+    if (generation !== this.#generation) return 0
+    const text = JSON.stringify(value)
+    if (text !== this.#sent) this.#next = value
+    this.#sent = text
+    return Math.max(
+      value.complete ? this.#intervalMs : loadingIntervalMs,
+      4 * Math.min(500, clock.elapsed() - began),
+    )
+  }
+}
+
+export function combineCoverage(parts: readonly Partial<Coverage>[]): Coverage {
+  const gaps = parts.flatMap(({ unreadable = [] }) => unreadable)
+  return {
+    complete: parts.every(({ complete }) => complete !== false),
+    unreadable: [...new Map(gaps.map(gap => [gap.kind, gap])).values()],
+    staleSince: parts.find(({ staleSince }) => typeof staleSince === 'number')?.staleSince ?? null,
+  }
+}

@@ -1,0 +1,206 @@
+import { type FactStore, FollowedKind, type FollowSetup } from '#main/cluster/live/index.ts'
+import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { Unsubscribe } from '#shared/async/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Coverage, OverviewSource } from '#shared/ipc/index.ts'
+import { eventKind, type Fact, type Kind, storesFor } from './facts.ts'
+import type { ResourceGraph } from './graph.ts'
+
+/** Only `known` proves that an object which is not in the graph does not exist. */
+export type Availability = 'known' | 'loading' | 'unreadable' | 'notServed'
+
+/** Part of a namespace. Selectors are sent to the API server. */
+export interface Filter {
+  readonly labelSelector?: string
+  readonly fieldSelector?: string
+}
+
+interface Watch {
+  readonly kind: Kind
+  readonly followed: FollowedKind<Fact>
+  /** The state when the graph was last brought up to date. Null before that. */
+  source: OverviewSource | null
+  isUsed: boolean
+}
+
+interface Attachment {
+  readonly kind: Kind
+  readonly unsubscribe: Unsubscribe
+}
+
+/** After this many filtered watches of one kind and namespace, one unfiltered watch is cheaper. */
+const maxFiltered = 4
+/** A namespace can hold thousands of Pods or Secrets. */
+const maxFilteredLarge = 20
+const maxWatches = 250
+const tooManyWatches: AppErrorBody = {
+  kind: 'invalid',
+  reason: 'TooMuch',
+  message: `Some related objects were not loaded, because one view uses at most ${maxWatches} watches.`,
+}
+
+/** Keeps a graph filled from watches. A computation calls `require`, and `settle` then ends the unused watches. */
+export class GraphLoader {
+  readonly #setup: FollowSetup
+  readonly #graph: ResourceGraph
+  /** By kind, namespace and filter. */
+  readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
+  readonly #watches = new Map<Watch, () => void>()
+  readonly #attached = new Map<FactStore<Fact>, Attachment>()
+  readonly #pending = new Map<FactStore<Fact>, { readonly kind: Kind; readonly keys: Set<string> }>()
+  readonly #refused = new Set<string>()
+
+  constructor(setup: FollowSetup, graph: ResourceGraph) {
+    this.#setup = setup
+    this.#graph = graph
+  }
+
+  /** Watches the objects, unless a wider watch already includes them. An empty namespace means all. */
+  require(kind: Kind, namespace: string, filter?: () => Filter): Availability {
+    const watch = this.#unfiltered(kind, namespace) ?? this.#watch(kind, namespace, filter?.() ?? {})
+    if (watch === null) return 'unreadable'
+    watch.isUsed = true
+    return availabilityOf(watch, namespace)
+  }
+
+  /** Whether all objects of a kind and namespace are loaded. Starts no watch. */
+  has(kind: Kind, namespace: string): boolean {
+    const watch = this.#unfiltered(kind, namespace)
+    return watch !== undefined && availabilityOf(watch, namespace) === 'known'
+  }
+
+  /** Whether the cluster-wide watch of this kind has delivered objects or an error. */
+  hasResponded(kind: Kind): boolean {
+    const source = this.#unfiltered(kind, '')?.source
+    return !!source && (source.state !== 'loading' || source.received > 0)
+  }
+
+  /** The namespaces that stand in for a forbidden cluster-wide list of this kind. */
+  fallbackNamespaces(kind: Kind): readonly string[] {
+    return this.#unfiltered(kind, '')?.source?.namespaces ?? []
+  }
+
+  /** Applies all changes to the graph, pausing to keep the main thread responsive. */
+  async update(slicer: Slicer): Promise<void> {
+    for (this.#attach(); this.#pending.size > 0; this.#attach())
+      for (const [store, { kind, keys }] of this.#pending) {
+        for (const key of keys) {
+          keys.delete(key)
+          this.#graph.set(`${kind.key}|${key}`, this.#factIn(store, kind, key))
+          if (slicer.isSpent()) await slicer.pause()
+        }
+        this.#pending.delete(store)
+      }
+    for (const watch of this.#watches.keys())
+      watch.source = watch.followed.isFallbackLoading ? null : watch.followed.source()
+  }
+
+  get isComplete(): boolean {
+    return [...this.#watches.keys()].every(watch => !watch.isUsed || availabilityOf(watch, '') !== 'loading')
+  }
+
+  /** Ends the watches that the last computation did not require, and reports on the others. */
+  settle(): Omit<Coverage, 'complete'> {
+    const unreadable = new Map([...this.#refused].map(kind => [kind, tooManyWatches]))
+    let staleSince: number | null = null
+    for (const [watch, close] of this.#watches) {
+      const { isUsed, source, kind } = watch
+      watch.isUsed = false
+      if (!isUsed) close()
+      else if (source?.state === 'stale') staleSince = Math.max(staleSince ?? 0, source.since)
+      else if (source?.error) unreadable.set(kind.kind, source.error)
+    }
+    this.#refused.clear()
+    return { staleSince, unreadable: [...unreadable].map(([kind, error]) => ({ kind, error })) }
+  }
+
+  /** Call when discovery changes. */
+  refreshKinds(): void {
+    for (const { followed } of this.#watches.keys()) followed.look()
+  }
+
+  close(): void {
+    for (const close of this.#watches.values()) close()
+    for (const { unsubscribe } of this.#attached.values()) unsubscribe()
+    this.#attached.clear()
+    this.#pending.clear()
+  }
+
+  #unfiltered(kind: Kind, namespace: string): Watch | undefined {
+    const namespaces = this.#scopes.get(kind.key)
+    return namespaces?.get('')?.get('') ?? namespaces?.get(namespace)?.get('')
+  }
+
+  #watch(kind: Kind, namespace: string, filter: Filter): Watch | null {
+    const namespaces = this.#scopes.get(kind.key) ?? new Map<string, Map<string, Watch>>()
+    const filters = namespaces.get(namespace) ?? new Map<string, Watch>()
+    const key = filter.fieldSelector ?? filter.labelSelector ?? ''
+    const existing = filters.get(key)
+    if (existing !== undefined) return existing
+    if (key !== '' && filters.size >= (/^\/(Pod|Secret)$/.test(kind.key) ? maxFilteredLarge : maxFiltered))
+      return this.#watch(kind, namespace, {})
+    if (this.#watches.size >= maxWatches) {
+      this.#refused.add(kind.kind)
+      return null
+    }
+    const followed = new FollowedKind(this.#setup, {
+      ...kind,
+      ...(kind === eventKind ? { fieldSelector: 'type=Warning' } : filter),
+      ...(namespace === '' ? {} : { namespace }),
+      stores: storesFor(kind),
+    })
+    const watch: Watch = { kind, followed, source: null, isUsed: true }
+    this.#scopes.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
+    this.#watches.set(watch, () => {
+      followed.close()
+      this.#watches.delete(watch)
+      if (filters.delete(key) && filters.size === 0) namespaces.delete(namespace)
+    })
+    this.#setup.changed()
+    return watch
+  }
+
+  /** Subscribes to new stores, and queues the objects of new and ended ones. */
+  #attach(): void {
+    const current = new Map(
+      [...this.#watches.keys()].flatMap(({ kind, followed }) =>
+        followed.stores.map(store => [store, kind] as const),
+      ),
+    )
+    for (const [store, { kind, unsubscribe }] of this.#attached) {
+      if (current.has(store)) continue
+      unsubscribe()
+      this.#attached.delete(store)
+      for (const key of store.facts.keys()) this.#queue(store, kind, key)
+    }
+    for (const [store, kind] of current) {
+      if (this.#attached.has(store)) continue
+      this.#attached.set(store, { kind, unsubscribe: store.subscribe(key => this.#queue(store, kind, key)) })
+      for (const key of store.facts.keys()) this.#queue(store, kind, key)
+    }
+  }
+
+  #queue(store: FactStore<Fact>, kind: Kind, key: string | undefined): void {
+    if (key === undefined) return
+    const pending = this.#pending.get(store)
+    if (pending === undefined) this.#pending.set(store, { kind, keys: new Set([key]) })
+    else pending.keys.add(key)
+  }
+
+  /** Watches can overlap, so an object is gone only when no store has it. */
+  #factIn(changed: FactStore<Fact>, kind: Kind, key: string): Fact | undefined {
+    let fact = this.#attached.has(changed) ? changed.facts.get(key) : undefined
+    if (fact === undefined)
+      for (const [store, other] of this.#attached)
+        if (other.kind.key === kind.key) fact ??= store.facts.get(key)
+    return fact
+  }
+}
+
+function availabilityOf({ source }: Watch, namespace: string): Availability {
+  if (source === null) return 'loading'
+  if (source.state !== 'live' && source.state !== 'stale') return source.state
+  return source.state === 'stale' || source.error === null || source.namespaces.includes(namespace)
+    ? 'known'
+    : 'unreadable'
+}

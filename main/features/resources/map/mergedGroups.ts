@@ -1,0 +1,84 @@
+/** Combines groups that are one application, and gives each result a unique title. */
+import { applicationGroupId } from '#shared/kinds/index.ts'
+import { type Group, nameOfGroup } from './groupNames.ts'
+
+/** In a namespace with more components than this, each keeps its own group. */
+const maxComponents = 60
+
+/** The groups that the map shows, by title, each with the groups that it consists of. */
+export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Group, readonly Group[]> {
+  const merged = new Map<string, { readonly group: Group; readonly parts: Group[] }>()
+  for (const part of groups.values()) {
+    const group = releaseOf(part, groups) ?? parentOf(part) ?? part
+    const entry = merged.get(group.id) ?? { group, parts: [] }
+    entry.parts.push(part)
+    merged.set(group.id, entry)
+  }
+  for (const [id, { group, parts }] of [...merged]) {
+    if (group.application !== null || parts.length <= maxComponents) continue
+    merged.delete(id)
+    for (const part of parts)
+      merged.set(part.id, { group: part, parts: [...(merged.get(part.id)?.parts ?? []), part] })
+  }
+  const titled = withUniqueTitles([...merged.values()].map(({ group }) => group))
+  return new Map(titled.toSorted(byTitle).map(group => [group, merged.get(group.id)?.parts ?? []]))
+}
+
+/** Hooks and PVCs carry only the labels of their release, so a label group joins the release of the same name. */
+function releaseOf({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
+  if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
+  const { source, namespace } = application
+  // Helm does not record the release on a hook, but charts start a hook's name with the release name.
+  const parts = source === 'Helm hook' ? application.name.split('-') : [application.name]
+  for (; parts.length > 0; parts.pop()) {
+    const name = parts.join('-')
+    const release =
+      groups.get(applicationGroupId({ source: 'Flux HelmRelease', name, namespace })) ??
+      groups.get(applicationGroupId({ source: 'Argo CD', name, namespace: '' })) ??
+      groups.get(applicationGroupId({ source: 'Helm release', name, namespace }))
+    if (release !== undefined) return release
+  }
+  return undefined
+}
+
+/**
+ * An instance joins the application that it is part of. Labels such as `app` name a single component,
+ * so those groups join the other objects of their namespace.
+ */
+function parentOf(group: Group): Group | undefined {
+  const { application, namespace, members } = group
+  if (application?.source !== 'Labels') return undefined
+  const roots = [...members.values()].filter(({ owners }) => owners.length === 0)
+  const valuesOf = (key: string): ReadonlySet<string> =>
+    new Set(roots.flatMap(({ labels, podLabels }) => labels[key] || podLabels?.[key] || []))
+  const [name, other] = valuesOf('app.kubernetes.io/part-of')
+  if (name !== undefined && other === undefined)
+    return { ...group, ...nameOfGroup({ ...application, name }, namespace) }
+  const isComponent = name === undefined && valuesOf('app.kubernetes.io/instance').size === 0
+  return isComponent ? { ...group, ...nameOfGroup(null, namespace) } : undefined
+}
+
+function withUniqueTitles(groups: readonly Group[]): readonly Group[] {
+  const withApplications = new Set(groups.map(({ application }) => application?.namespace))
+  return [...Map.groupBy(groups, ({ title }) => title).values()].flatMap(namesakes => {
+    const applications = namesakes.filter(({ application }) => application !== null)
+    const byNamespace = Map.groupBy(applications, ({ namespace }) => namespace)
+    const qualifierOf = ({ application, namespace }: Group): string => {
+      if (application === null)
+        return namesakes.length > 1 || (namespace !== '' && withApplications.has(namespace))
+          ? 'other objects'
+          : ''
+      if (applications.length === 1) return ''
+      if (namespace === '') return application.source
+      return byNamespace.get(namespace)?.length === 1 ? namespace : `${namespace}, ${application.source}`
+    }
+    return namesakes.map(group => {
+      const qualifier = qualifierOf(group)
+      return qualifier === '' ? group : { ...group, title: `${group.title} (${qualifier})` }
+    })
+  })
+}
+
+function byTitle(a: Group, b: Group): number {
+  return a.title < b.title ? -1 : 1
+}

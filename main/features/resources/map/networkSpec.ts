@@ -1,0 +1,24 @@
+import { type KindName, routeBackends, routeKinds } from '#shared/kinds/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { parseBlock, privateAddresses } from '#shared/network/addresses.ts'
+import { isNetworkPolicy } from '#shared/network/model.ts'
+import { overlaps } from '#shared/network/ranges.ts'
+
+export function isRoute({ group, kind }: KindName): boolean {
+  return routeKinds.some(each => each.kind === kind && each.group === group)
+}
+
+/** The fields that `RouteCauses` reads. Null for other kinds. */
+export function networkSpecOf(kind: KindName, object: KubeObject): unknown {
+  const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
+  if (kind.kind === 'Pod') {
+    const all = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
+    // Not the address itself, so that replicas have equal fields.
+    const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
+    return { hostNetwork, isPrivate, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
+  }
+  if (kind.kind === 'Service') return { type, selector, ports }
+  if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null
+  const className = ingressClassName ?? textAt(object.metadata.annotations, 'kubernetes.io/ingress.class')
+  return { className, backends: routeBackends(object).filter(each => at(each, 'weight') !== 0) }
+}

@@ -1,0 +1,196 @@
+/** Why a Pod is not running or not ready. */
+import { kinds } from '#shared/kinds/index.ts'
+import { type Explanation, explanation, minutes, missingTarget, type RuleContext } from './causes.ts'
+import { claimKind, type Fact, linkByName } from './facts.ts'
+import type { Symptom } from './symptoms.ts'
+
+/** How long a Pod can take to start or become ready before that is reported. */
+const startGraceMs = 2 * minutes
+
+export function podCause(pod: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
+  const { type, subject, message: detail, since } = symptom
+  const workload = workloadOf(pod, context)
+  const owner = `${workload.kind.kind} ${workload.name}`
+  switch (type) {
+    case 'unscheduled':
+      return claimCause(pod, symptom, context) ?? schedulingCause(workload, symptom)
+    case 'image':
+      return explanation('image', workload, {
+        title: `Cannot pull image ${subject}`,
+        detail,
+        since,
+        key: subject,
+      })
+    case 'outOfMemory':
+      return explanation('memory', workload, {
+        title: `Container ${subject} of ${owner} runs out of memory`,
+        detail:
+          'The container was OOMKilled. Compare its memory use with its limit and with the free memory of its node.',
+        since,
+      })
+    case 'crash':
+      return crashCause(pod, workload, symptom, context)
+    case 'configuration':
+    case 'cannotStart':
+      return (
+        configurationCause(pod, symptom, context) ??
+        explanation('start', workload, {
+          title: `Container ${subject} of ${owner} cannot start`,
+          detail,
+          since,
+        })
+      )
+    case 'rejected':
+      return explanation('pod', workload, { title: `Pods of ${owner} failed: ${subject}`, detail, since })
+    case 'starting':
+      return nodeCause(pod, context) ?? startCause(pod, workload, symptom, context)
+    default:
+      return nodeCause(pod, context) ?? readinessCause(pod, workload, symptom, context)
+  }
+}
+
+/** The topmost owner that has a Pod template, which is where users fix a Pod. */
+export function workloadOf(fact: Fact, { reader }: RuleContext): Fact {
+  reader.rootOf(fact)
+  const isWorkload = (each: Fact): boolean => each !== fact && reader.graph.ownerOf(each)?.podLabels === null
+  return (
+    reader.graph.rootOf(fact, each => isWorkload(each) || (each !== fact && each.podLabels === null)) ?? fact
+  )
+}
+
+export function nodeCause(pod: Fact, { reader, explain }: RuleContext): Explanation | null {
+  const link = pod.links.find(({ relation }) => relation === 'runs on')
+  const node = link && reader.find(link).facts[0]
+  return node?.health.reason.startsWith('NotReady') ? explain(node) : null
+}
+
+function claimCause(
+  pod: Fact,
+  { message, since }: Symptom,
+  { reader, explain }: RuleContext,
+): Explanation | null {
+  for (const link of pod.links) {
+    if (link.kind !== claimKind) continue
+    if (reader.isMissing(link)) return missingTarget(pod, link, since)
+    const [claim] = reader.find(link).facts
+    if (claim === undefined || claim.health.state === 'healthy') continue
+    const found = explain(claim)
+    if (found !== null) return found
+    if (/unbound immediate|persistent volumes to bind/.test(message))
+      return explanation('volume', claim, { title: `PVC ${claim.name} is not bound`, detail: message, since })
+  }
+  return null
+}
+
+function schedulingCause(workload: Fact, { message, since }: Symptom): Explanation {
+  // The scheduler appends why preemption does not help, which repeats the reasons.
+  const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
+  const lacking = [...new Set([...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name))]
+    .sort()
+    .join(', ')
+  if (lacking !== '')
+    return explanation('scheduling', workload, {
+      title: `No node has enough ${lacking}`,
+      detail,
+      since,
+      key: lacking,
+    })
+  const owner = `${workload.kind.kind} ${workload.name}`
+  const titles: readonly (readonly [RegExp, string])[] = [
+    [/Too many pods/, 'No node has room for more Pods'],
+    [/node affinity\/selector/, `No node matches the node selector or affinity of ${owner}`],
+    [/pod (anti-)?affinity|topology spread/, `No node satisfies the Pod placement rules of ${owner}`],
+    [/untolerated taint/, `${owner} does not tolerate the taints of any node`],
+  ]
+  const title =
+    titles.find(([pattern]) => pattern.test(detail))?.[1] ?? `Pods of ${owner} cannot be scheduled`
+  return explanation('scheduling', workload, { title, detail, since })
+}
+
+function crashCause(pod: Fact, workload: Fact, symptom: Symptom, { reader, now }: RuleContext): Explanation {
+  const { subject, message, since, exitCode, isFinished } = symptom
+  const container = `Container ${subject} of ${workload.kind.kind} ${workload.name}`
+  const probe = reader.warningOf(pod, 'Unhealthy')
+  if (probe !== null && /^(Liveness|Startup) probe/.test(probe.message) && now - probe.since < 10 * minutes)
+    return explanation('probe', workload, {
+      title: `${container} is restarted by a failing probe`,
+      detail: probe.message,
+      since,
+    })
+  const advice =
+    exitCode === undefined ? 'Check its logs.' : `It exited with code ${exitCode}. Check its logs.`
+  const title = isFinished ? `${container} failed` : `${container} keeps crashing`
+  return explanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
+}
+
+/** A missing ConfigMap, Secret or key. The kubelet's message also works for users who cannot read Secrets. */
+function configurationCause(
+  pod: Fact,
+  { message, since }: Symptom,
+  { reader }: RuleContext,
+): Explanation | null {
+  const linkFor = (kind: string, name: string) =>
+    linkByName(
+      reader.api,
+      kind.toLowerCase() === 'secret' ? kinds.secret : kinds.configMap,
+      pod.namespace,
+      name,
+    )
+  const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
+  if (kind !== undefined && reader.find(linkFor(kind, name)).facts.length === 0)
+    return missingTarget(pod, linkFor(kind, name), since)
+  const [, key, keyKind, keyName = ''] =
+    /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
+  if (keyKind !== undefined) {
+    const link = linkFor(keyKind, keyName)
+    const responsible = reader.find(link).facts[0] ?? missingTarget(pod, link).cause.responsible
+    return explanation('key', responsible, {
+      title: `${keyKind} ${keyName} has no key ${key}`,
+      detail: message,
+      since,
+      key: `${link.id}|${key}`,
+    })
+  }
+  const missing = pod.links.find(link => !link.isOptional && reader.isMissing(link))
+  return missing === undefined ? null : missingTarget(pod, missing, since)
+}
+
+function startCause(pod: Fact, workload: Fact, symptom: Symptom, context: RuleContext): Explanation | null {
+  const { since } = symptom
+  const warning = context.reader.warningOf(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
+  const waitedMs = context.now - since
+  // Most Pods start within seconds, so their references are not looked up before that.
+  if (warning === null && waitedMs < 10_000) return null
+  const found = configurationCause(pod, { ...symptom, message: warning?.message ?? '' }, context)
+  if (found !== null || waitedMs < (warning === null ? 5 * minutes : startGraceMs)) return found
+  const owner = `${workload.kind.kind} ${workload.name}`
+  if (warning === null)
+    return explanation('start', workload, {
+      title: `Pods of ${owner} have not started`,
+      detail: symptom.message,
+      since,
+      state: 'progressing',
+    })
+  const title =
+    warning.subject === 'FailedCreatePodSandBox'
+      ? `Cannot create the Pod sandbox for ${owner}`
+      : `Cannot mount a volume of ${owner}`
+  return explanation('start', workload, { title, detail: warning.message, since })
+}
+
+function readinessCause(
+  pod: Fact,
+  workload: Fact,
+  { subject, message, since }: Symptom,
+  { reader, now }: RuleContext,
+): Explanation | null {
+  if (now - since < startGraceMs) return null
+  const owner = `${workload.kind.kind} ${workload.name}`
+  const title =
+    subject === '' ? `Pods of ${owner} are not ready` : `Container ${subject} of ${owner} is not ready`
+  return explanation('probe', workload, {
+    title,
+    detail: reader.warningOf(pod, 'Unhealthy')?.message ?? message,
+    since,
+  })
+}

@@ -1,0 +1,176 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { acceptOf, type Slicer } from '#main/cluster/watch/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/index.ts'
+import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
+import { listAt, numberAt } from '#shared/kube/index.ts'
+import { idOfObject, severityOf } from './causes.ts'
+import { Diagnosis } from './diagnosis.ts'
+import { linkedObject, podKind } from './facts.ts'
+import { type Compute, combineCoverage } from './liveGraph.ts'
+import { effectOrder, type Outage } from './rootCauses.ts'
+import { problemKinds, requireScope } from './scope.ts'
+
+interface Tally extends Outage {
+  cause: Cause
+  /** The topmost owners of the affected objects, by ID. */
+  readonly roots: Map<string, LinkedObject>
+  /** The errors that stalled controllers report, by cause ID. */
+  readonly errors: Map<string, Evidence>
+  pods: number
+}
+
+interface ProblemOptions {
+  readonly isBackground: boolean
+  readonly listsAll?: boolean | undefined
+}
+
+const maxProblems = 100
+const maxAffected = 8
+const maxEvidence = 10
+/** In larger clusters, workloads are checked only while a view shows the result. */
+const maxBackgroundPods = 5000
+const paused: Coverage['unreadable'] = [
+  {
+    kind: 'Workloads',
+    error: {
+      kind: 'invalid',
+      reason: 'TooMuch',
+      message: 'Open Overview to check the workloads of this large cluster.',
+    },
+  },
+]
+
+/** Groups the failures of a cluster by root cause, and ranks them by effect. */
+export function findProblems({ isBackground, listsAll }: ProblemOptions): Compute<ClusterProblems> {
+  let podCount: Promise<number> | undefined
+  return async (reader, now, slicer) => {
+    podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
+    const isPaused = (await podCount) > maxBackgroundPods
+    if (!isPaused) requireScope(reader, problemKinds, '')
+    const tallies = await tallyCauses(new Diagnosis(reader, now), isPaused, slicer)
+    const { reports } = reader.evidence
+    return {
+      ...combineCoverage([...reports, { unreadable: isPaused ? paused : [] }]),
+      problems: tallies
+        .slice(0, listsAll ? undefined : maxProblems)
+        .map(tally => problemOf(tally, listsAll ? undefined : maxAffected)),
+      total: tallies.length,
+      risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
+      isPaused,
+    }
+  }
+}
+
+async function tallyCauses(
+  diagnosis: Diagnosis,
+  isPaused: boolean,
+  slicer: Slicer,
+): Promise<readonly Tally[]> {
+  const { graph } = diagnosis.reader
+  const tallies = new Map<string, Tally>()
+  for (const [id, outage] of diagnosis.roots.outages) {
+    const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
+    tallies.set(id, {
+      ...outage,
+      roots: new Map(affected.map(each => [idOfObject(each), each])),
+      errors: new Map(),
+      pods: 0,
+    })
+  }
+  for (const fact of isPaused ? [] : graph.suspects) {
+    if (slicer.isSpent()) await slicer.pause()
+    const cause = diagnosis.causeOf(fact)
+    if (cause === null) continue
+    const own = diagnosis.explain(fact)
+    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = own ?? {}
+    const tally = tallies.get(cause.id) ?? {
+      cause,
+      effect,
+      chain,
+      failures: [],
+      remedy: '',
+      roots: new Map(),
+      errors: new Map(),
+      pods: 0,
+    }
+    tallies.set(cause.id, tally)
+    if (own?.blockedId && own.cause.id !== cause.id)
+      tally.errors.set(own.cause.id, { text: own.cause.detail, at: own.cause.since })
+    if (isEarlier(cause, tally.cause)) tally.cause = cause
+    const root = graph.rootOf(fact) ?? fact
+    tally.roots.set(root.id, linkedObject(root))
+    if (fact.kind === podKind) tally.pods++
+  }
+  return [...tallies.values()].sort(worstFirst)
+}
+
+/** Picks the same cause to represent a problem, whatever the order of the objects. */
+function isEarlier(a: Cause, b: Cause): boolean {
+  const order = (a.since || Number.MAX_VALUE) - (b.since || Number.MAX_VALUE)
+  return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
+}
+
+function worstFirst(a: Tally, b: Tally): number {
+  return (
+    effectOrder.indexOf(a.effect) - effectOrder.indexOf(b.effect) ||
+    severityOf(b.cause.state) - severityOf(a.cause.state) ||
+    b.roots.size - a.roots.size ||
+    b.pods - a.pods ||
+    b.cause.since - a.cause.since ||
+    (a.cause.id < b.cause.id ? -1 : 1)
+  )
+}
+
+function problemOf(
+  { cause, effect, chain, failures, remedy, roots, errors, pods }: Tally,
+  limit?: number,
+): ClusterProblem {
+  // The title and detail describe only the first failure.
+  const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
+    index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
+  )
+  const namespaces = [
+    ...failures.flatMap(each => each.namespaces ?? []),
+    ...[cause.responsible, ...roots.values()].map(each =>
+      each.kind === 'Namespace' ? each.name : each.namespace,
+    ),
+  ]
+  return {
+    ...cause,
+    namespaces: failures.some(each => each.namespaces === null) ? null : [...new Set(namespaces)].sort(),
+    chain: chain.length > 0 ? chain : [cause.responsible],
+    blocksRequests: effect === 'blocked',
+    evidence: [...new Map([...errors.values(), ...evidence].map(each => [each.text, each])).values()].slice(
+      0,
+      maxEvidence,
+    ),
+    remedy,
+    finding: failures[0]?.finding ?? '',
+    affected: [...roots.keys()]
+      .sort()
+      .filter((id, index) => limit === undefined || index < limit || id.startsWith('/HelmRelease|'))
+      .flatMap(id => roots.get(id) ?? []),
+    affectedCount: roots.size,
+    podCount: pods,
+  }
+}
+
+/** 0 if the count cannot be read. The watches then report the reason. */
+async function countPods({ session }: ApiClient): Promise<number> {
+  try {
+    const accept = acceptOf('metadata', 'list')
+    const response = await session.request({
+      method: 'GET',
+      path: '/api/v1/pods',
+      query: { limit: 1 },
+      accept,
+      purpose: 'list pods',
+    })
+    const list = await response.json()
+    return listAt(list, 'items').length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0)
+  } catch (error) {
+    if (isAppError(error)) return 0
+    throw error
+  }
+}

@@ -1,0 +1,213 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { FollowSetup } from '#main/cluster/live/index.ts'
+import { nameSelector } from '#main/cluster/watch/index.ts'
+import type { Clock } from '#shared/async/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Coverage } from '#shared/ipc/index.ts'
+import { bindingParameters, kindInfo, kindsIn } from '#shared/kinds/index.ts'
+import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { type EvidenceSources, LiveEvidence } from './evidence.ts'
+import { eventKind, type Fact, type Kind, kindFor, type Link, linkTo, podKind } from './facts.ts'
+import { ResourceGraph } from './graph.ts'
+import { type Availability, type Filter, GraphLoader } from './loader.ts'
+import { KindScan, type ScanPurpose, scannedKinds } from './scan.ts'
+
+export interface Found {
+  readonly facts: readonly Fact[]
+  readonly availability: Availability
+}
+
+/** A selector must also find workloads that have no Pods at the moment. */
+const templateKinds = kindsIn('apps', 'Deployment', 'StatefulSet', 'DaemonSet').map(kindFor)
+/** Up to this many custom kinds are watched without checking first whether they have objects. */
+const maxUnscannedKinds = 30
+const maxCustomKinds = 120
+const maxCustomObjects = 10_000
+const tooMany: AppErrorBody = {
+  kind: 'invalid',
+  reason: 'TooMuch',
+  message: `At most ${maxCustomKinds} custom kinds with up to ${counted(maxCustomObjects, 'object')} each are loaded. Select a namespace on the map to see more.`,
+}
+
+/** Answers questions about related objects from the graph, and watches whatever a question needs. */
+export class ClusterReader {
+  readonly api: ApiClient
+  readonly graph = new ResourceGraph()
+  readonly loader: GraphLoader
+  readonly evidence: LiveEvidence
+  /** What the view always watches. */
+  scope: { readonly kinds: readonly Kind[]; readonly namespace: string } = { kinds: [], namespace: '' }
+  readonly #clock: Clock
+  readonly #changed: () => void
+  readonly #scans = new Map<string, KindScan>()
+  readonly #usedScans = new Set<KindScan>()
+  readonly #skipped = new Map<string, AppErrorBody>()
+
+  constructor(setup: FollowSetup, clock: Clock, sources: EvidenceSources) {
+    this.evidence = new LiveEvidence(sources, setup.api, setup.changed)
+    this.api = setup.api
+    this.loader = new GraphLoader(setup, this.graph)
+    this.#clock = clock
+    this.#changed = setup.changed
+  }
+
+  /** The targets of a link. For a Pod selector, these are the selected Pods and workloads. */
+  find(link: Link): Found {
+    const { kind, namespace, name, selector } = link
+    const filter = (): Filter =>
+      selector === null
+        ? { fieldSelector: nameSelector(name) }
+        : { labelSelector: printLabelSelector(selector) }
+    const availability = this.loader.require(kind, namespace, filter)
+    if (selector !== null && kind === podKind)
+      return {
+        facts: [...this.graph.selected(namespace, selector)],
+        availability: this.#withTemplates(availability, namespace),
+      }
+    const fact = selector === null ? this.graph.target(link) : undefined
+    if (fact !== undefined) return { facts: [fact], availability }
+    if (selector === null && namespace !== '') return { facts: [], availability }
+    const matches = (each: Fact): boolean =>
+      selector === null
+        ? each.name === name && each.namespace !== ''
+        : matchesLabels(selector, each.labels) && (namespace === '' || each.namespace === namespace)
+    return { facts: [...this.graph.ofKind(kind)].filter(matches), availability }
+  }
+
+  /** True only if the target is known not to exist. */
+  isMissing(link: Link): boolean {
+    if (link.selector !== null && !this.graph.selected(link.namespace, link.selector).next().done) {
+      if (!this.loader.has(podKind, link.namespace)) this.find(link)
+      return false
+    }
+    const { facts, availability } = this.find(link)
+    return facts.length === 0 && availability === 'known'
+  }
+
+  /** Whether the view always watches the object's neighbors. Otherwise they are loaded on demand. */
+  isInScope(fact: Fact): boolean {
+    const { kinds, namespace } = this.scope
+    return kinds.length > 0 && (namespace === '' || fact.namespace === namespace)
+  }
+
+  /** One target of a link, if it stays loaded whether or not anything refers to it. */
+  targetInScope(link: Link): Fact | undefined {
+    const { kinds, namespace } = this.scope
+    if (!kinds.includes(link.kind) || (namespace !== '' && link.namespace !== namespace)) return undefined
+    return link.selector === null
+      ? this.graph.target(link)
+      : this.graph.selected(link.namespace, link.selector).next().value
+  }
+
+  /** The links of an object, including a policy binding's parameters. */
+  linksOf(fact: Fact): readonly Link[] {
+    const binds = fact.links.find(link => link.relation === 'binds')
+    const policy = binds && this.find(binds).facts[0]?.object
+    if (!policy || fact.object === null) return fact.links
+    return [...fact.links, ...bindingParameters(fact.object, policy).map(each => linkTo(this.api, each))]
+  }
+
+  /** The topmost owner that can be read, or the object itself. */
+  rootOf(fact: Fact): Fact {
+    if (this.graph.rootOf(fact) === null) return fact
+    const [link] = fact.owners
+    const owner = link && this.find(link).facts[0]
+    return owner === undefined ? fact : this.rootOf(owner)
+  }
+
+  /** Watches the kinds that an object owns. @param scansAll looks beyond the usual children of its kind */
+  requireChildren(fact: Fact, scansAll = false): void {
+    const { namespace, uid } = fact
+    const { owns } = kindInfo(fact.kind)
+    const kinds = new Set(owns?.map(kindFor))
+    for (const info of scansAll || owns === undefined ? scannedKinds(this.api, namespace, 'owners') : []) {
+      const sample = this.#scan(namespace, 'owners').sampleOf(info)
+      if (sample?.ownerUids.has(uid)) kinds.add(kindFor(info))
+      if (sample?.error && scansAll) this.#skipped.set(info.kind, sample.error)
+    }
+    for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(fact, kind))
+  }
+
+  /** The latest Warning event with one of these reasons. */
+  warningOf(fact: Fact, ...reasons: readonly string[]): Fact['symptom'] {
+    this.loader.require(eventKind, fact.namespace)
+    const found = this.graph
+      .warningsOf(fact)
+      .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.subject) ? [symptom] : []))
+    return found.sort((a, b) => b.since - a.since)[0] ?? null
+  }
+
+  /** Watches the custom kinds that have objects. An empty namespace means the whole cluster. */
+  requireCustomKinds(namespace: string): void {
+    const kinds = scannedKinds(this.api, namespace, 'instances')
+    const scan = kinds.length > maxUnscannedKinds ? this.#scan(namespace, 'instances') : null
+    // An unavailable API group may hide kinds. Metrics APIs have no objects to watch.
+    for (const { groupVersion, error } of this.api.discovery.get().failures)
+      if (!groupVersion.includes('metrics.')) this.#skipped.set(groupVersion, error)
+    let count = 0
+    for (const info of kinds) {
+      const sample = scan?.sampleOf(info)
+      // A kind that was added after the scan is likely to get objects soon.
+      if (sample === undefined ? scan?.isComplete === false : sample.count === 0 && sample.error === null)
+        continue
+      const error =
+        sample?.error ??
+        (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooMany : null)
+      if (error === null) this.loader.require(kindFor(info), info.namespaced ? namespace : '')
+      else this.#skipped.set(info.kind, error)
+    }
+  }
+
+  /** Whether everything that is being watched or scanned has loaded. */
+  get isComplete(): boolean {
+    return this.loader.isComplete && [...this.#usedScans].every(scan => scan.isComplete)
+  }
+
+  /** Ends the watches and scans that the last computation did not use. */
+  settle(): Coverage {
+    const complete = this.evidence.settle() && this.isComplete
+    const { unreadable, staleSince } = this.loader.settle()
+    for (const [key, scan] of this.#scans)
+      if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.leave(this.#changed)
+    const skipped = [...this.#skipped].map(([kind, error]) => ({ kind, error }))
+    const listed =
+      skipped.length > 10
+        ? skipped.slice(0, 1).map(({ error }) => ({ kind: counted(skipped.length, 'kind'), error }))
+        : skipped
+    this.#usedScans.clear()
+    this.#skipped.clear()
+    return { complete, unreadable: [...unreadable, ...listed], staleSince }
+  }
+
+  close(): void {
+    for (const scan of this.#scans.values()) scan.leave(this.#changed)
+    this.#scans.clear()
+    this.loader.close()
+    this.evidence.close()
+  }
+
+  #withTemplates(pods: Availability, namespace: string): Availability {
+    const templates = templateKinds.map(kind => this.loader.require(kind, namespace))
+    return pods === 'known' && templates.includes('loading') ? 'loading' : pods
+  }
+
+  /** Pods and ReplicaSets are numerous, so they are requested by the selector of their topmost workload. */
+  #childFilter(owner: Fact, { key }: Kind): Filter {
+    if (key === 'discovery.k8s.io/EndpointSlice' && owner.kind.key === '/Service')
+      return { labelSelector: `kubernetes.io/service-name=${owner.name}` }
+    if (key !== '/Pod' && key !== 'apps/ReplicaSet') return {}
+    const parent = this.graph.ownerOf(owner)
+    if (parent?.kind.key === 'batch/CronJob') return { labelSelector: 'job-name' }
+    return { labelSelector: (parent?.kind.key === 'apps/Deployment' ? parent : owner).selector }
+  }
+
+  #scan(namespace: string, purpose: ScanPurpose): KindScan {
+    const key = `${purpose}|${namespace}`
+    const scan =
+      this.#scans.get(key) ?? KindScan.join(this.api, namespace, purpose, this.#clock, this.#changed)
+    this.#scans.set(key, scan)
+    this.#usedScans.add(scan)
+    return scan
+  }
+}

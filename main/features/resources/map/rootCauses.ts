@@ -1,0 +1,169 @@
+/** Joins reported failures with the causes in the graph: blocked request → webhook → Service → workload. */
+import type { Cause, Effect, Failure, LinkedObject } from '#shared/kinds/index.ts'
+import { blockedRequest } from './blockedRequests.ts'
+import {
+  type Explanation,
+  explanation,
+  idOfObject,
+  linkOf,
+  missingTarget,
+  type RuleContext,
+} from './causes.ts'
+import { byId, type Fact, linkedObject, podKind } from './facts.ts'
+import { workloadOf } from './podCauses.ts'
+
+/** A root cause with the failures that it explains, the worst first. */
+export interface Outage {
+  readonly cause: Cause
+  readonly effect: Effect
+  readonly chain: readonly LinkedObject[]
+  readonly failures: readonly Failure[]
+  readonly remedy: string
+}
+
+interface Path {
+  readonly failure: Failure
+  /** The failure itself if nothing in the graph explains it. */
+  readonly root: Cause
+  readonly chain: readonly LinkedObject[]
+}
+
+export const effectOrder: readonly Effect[] = ['blocked', 'bypassed', 'failing', 'stuck']
+
+export class RootCauses {
+  /** By the ID of the root cause. */
+  readonly outages = new Map<string, Outage>()
+  readonly #context: RuleContext
+  readonly #blockers: ReadonlyMap<string | undefined, Failure>
+  readonly #paths = new Map<Failure, Path | null>()
+  /** Causes that are faults only because the API server depends on them, by object ID. */
+  readonly #roots = new Map<string, Cause>()
+  readonly #byObject = new Map<string, Failure>()
+
+  constructor(failures: readonly Failure[], context: RuleContext) {
+    const rank = ({ effect }: Failure): number => effectOrder.indexOf(effect)
+    const sorted = failures.toSorted((a, b) => rank(a) - rank(b))
+    this.#context = context
+    this.#blockers = new Map(
+      sorted
+        .toReversed()
+        .filter(({ effect }) => effect === 'blocked')
+        .map(each => [each.errorKey, each]),
+    )
+    for (const failure of sorted.toReversed())
+      for (const object of [failure.responsible, ...(failure.affected ?? [])])
+        this.#byObject.set(idOfObject(object), failure)
+    const paths = sorted.flatMap(failure => this.#follow(failure) ?? [])
+    for (const { root } of paths)
+      if (/^(scaledToZero|endpoints)$/.test(root.code)) this.#roots.set(idOfObject(root.responsible), root)
+    for (const [id, [first, ...others]] of Map.groupBy(paths, ({ root }) => root.id))
+      if (first !== undefined) this.outages.set(id, outageOf(first, others))
+  }
+
+  get failingFacts(): readonly Fact[] {
+    return [...this.#byObject.keys(), ...this.#roots.keys()].flatMap(
+      id => this.#context.reader.graph.get(id) ?? [],
+    )
+  }
+
+  /** The worst failure of an object. */
+  failureOf(id: string): Failure | undefined {
+    return this.#byObject.get(id)
+  }
+
+  /** The problem that an object is part of, given the cause that its own symptoms lead to. */
+  causeOf(id: string, found: Explanation | null): Cause | null {
+    const failure = this.failureOf(id) ?? this.#blockerOf(found)
+    const root = (failure && this.#follow(failure)?.root) ?? found?.cause ?? this.#roots.get(id)
+    return root === undefined ? null : (this.outages.get(root.id)?.cause ?? root)
+  }
+
+  #blockerOf(found: Explanation | null): Failure | undefined {
+    return found?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
+  }
+
+  /** Null while the same failure is being followed, as when a webhook blocks its own Pods. */
+  #follow(failure: Failure): Path | null {
+    const known = this.#paths.get(failure)
+    if (known !== undefined) return known
+    this.#paths.set(failure, null)
+    const found = this.#explain(failure)
+    const blocker = this.#blockerOf(found)
+    // The error of a failed release can outlast the outage that caused it.
+    const isRepaired = failure.code === 'releaseFailed' && !!found?.errorKeys?.length
+    const next =
+      blocker === undefined
+        ? found && { root: isRepaired ? failure : found.cause, chain: [] }
+        : this.#follow(blocker)
+    const chain = [
+      failure.responsible,
+      failure.dependency ?? failure.service,
+      found?.chain,
+      next?.chain,
+    ].flatMap(each => each ?? [])
+    const path = { failure, root: next?.root ?? failure, chain }
+    this.#paths.set(failure, path)
+    return path
+  }
+
+  #explain({ code, dependency, responsible, detail, since }: Failure): Explanation | null {
+    const { reader } = this.#context
+    if (code === 'releaseFailed')
+      return blockedRequest(
+        { object: responsible, action: `release ${responsible.name}`, message: detail, since },
+        this.#context,
+      )
+    if (dependency === undefined) return null
+    const link = linkOf(reader, dependency)
+    if (dependency.ref === null) return missingTarget(null, link)
+    const [service] = reader.find(link).facts
+    return service === undefined ? null : serviceCause(service, this.#context)
+  }
+}
+
+/** Why a Service has no ready endpoints. */
+function serviceCause(service: Fact, context: RuleContext): Explanation | null {
+  const { reader, explain } = context
+  const link = service.links.find(({ selector }) => selector !== null)
+  if (link === undefined) return null
+  if (reader.isMissing(link)) return missingTarget(service, link)
+  const selected = reader.find(link).facts.toSorted(byId)
+  for (const fact of selected) {
+    const found = explain(fact)
+    if (found !== null) return { ...found, chain: [linkedObject(workloadOf(fact, context))] }
+  }
+  const workload = selected.find(({ kind }) => kind !== podKind)
+  if (workload === undefined) return null
+  const name = `${workload.kind.kind} ${workload.name}`
+  return workload.health.ready.endsWith('/0')
+    ? explanation('scaledToZero', workload, {
+        title: `${name} is scaled to zero`,
+        detail: `Scale up ${name}.`,
+      })
+    : explanation('endpoints', service, { title: `Service ${service.name} has no ready endpoint in ${name}` })
+}
+
+function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outage {
+  const { state, title, effect, remedy = '' } = failure
+  const { id, responsible } = root
+  const failures = [failure, ...others.map(each => each.failure)]
+  const callers = failures
+    .filter(each => each.errorKey !== undefined && each.effect === effect)
+    .flatMap(each => [...(each.effect === 'blocked' ? (each.affected ?? []) : []), each.responsible])
+  const objects = new Map([...callers, ...chain, responsible].map(each => [idOfObject(each), each]))
+  // The failure's own text already names a missing dependency, or the policy that denied a release.
+  const isOwn = root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'
+  return {
+    cause: {
+      ...{ id, state, title, responsible },
+      code: isOwn ? failure.code : root.code,
+      detail: isOwn ? failure.detail : `${root.title}. ${failure.detail}\n${root.detail}`.trim(),
+      since: root.since || failure.since,
+    },
+    effect,
+    chain: [...objects.values()],
+    failures,
+    // The failure's advice is about unready Pods, which these causes do not have.
+    remedy: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : remedy,
+  }
+}

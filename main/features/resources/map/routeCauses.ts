@@ -1,0 +1,180 @@
+/** Finds Ingresses and Gateway API routes whose backend is cut off by network policies. */
+import { isBuiltInGroup, kinds } from '#shared/kinds/index.ts'
+import {
+  apiVersionOf,
+  at,
+  isEqual,
+  type KubeObject,
+  listAt,
+  parseApiVersion,
+  printLabelSelector,
+  textAt,
+} from '#shared/kube/index.ts'
+import { anyAddress, privateIpv4OrIpv6 } from '#shared/network/addresses.ts'
+import { findCutOff } from '#shared/network/cutOff.ts'
+import { cached, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
+import { refId, refOf } from '#shared/network/refs.ts'
+import { workloadFacts } from '#shared/network/workloads.ts'
+import { type Explanation, explanation } from './causes.ts'
+import { byId, type Fact, type Kind, kindFor, type Labels, linkByName, podKind } from './facts.ts'
+import type { ClusterReader } from './reader.ts'
+
+const nameLabel = 'app.kubernetes.io/name'
+const namespaceKind = kindFor(kinds.namespace)
+/** The default name label of the controllers whose own Pods carry the traffic. */
+const ingressControllers: ReadonlyMap<string, string> = new Map([
+  ['k8s.io/ingress-nginx', 'ingress-nginx'],
+  ['traefik.io/ingress-controller', 'traefik'],
+])
+/** A route is evaluated again only when one of its inputs changes. */
+const results = new WeakMap<Fact, { readonly inputs: readonly Fact[]; readonly found: Explanation | null }>()
+
+/** Caches its lookups, so use a new instance after every change. */
+export class RouteCauses {
+  readonly #reader: ClusterReader
+  readonly #byNamespace = new Map<Kind, ReadonlyMap<string, readonly Fact[]>>()
+  readonly #pods = new Map<string, readonly Fact[]>()
+
+  constructor(reader: ClusterReader) {
+    this.#reader = reader
+  }
+
+  explain(route: Fact): Explanation | null {
+    const reader = this.#reader
+    const served = policyKinds.filter(({ group, kind }) => reader.api.findKind(group, kind)).map(kindFor)
+    if (reader.isInScope(route) && reader.scope.namespace === '') {
+      for (const kind of served) reader.loader.require(kind, '')
+      if (served.every(kind => reader.graph.ofKind(kind).size === 0)) return null
+    }
+    const services = route.links.flatMap(link =>
+      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).facts : [],
+    )
+    const proxies = this.#proxies(route)
+    const names = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
+    const policies = this.#list(served, names)
+    if (!policies?.length) return null
+    const backends = services.flatMap(({ links }) => links.map(link => reader.find(link)))
+    const needsLabels = proxies.length > 0 || policies.some(({ namespace }) => namespace === '')
+    const namespaces = needsLabels
+      ? names.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
+      : []
+    if ([...backends, ...namespaces].some(({ availability }) => availability !== 'known')) return null
+    if (namespaces.some(({ facts }) => facts.length === 0)) return null
+    const objects = [...services, ...policies, ...namespaces.flatMap(({ facts }) => facts)]
+    const pods = distinctPods(backends.flatMap(({ facts }) => facts))
+    const inputs = [...proxies, ...objects, ...pods]
+    const last = results.get(route)
+    const isSame =
+      last?.inputs.length === inputs.length && inputs.every((each, index) => each === last.inputs[index])
+    const found = isSame ? last.found : evaluate(route, objects, pods, proxies)
+    results.set(route, { inputs, found })
+    return found === null || this.#mayHavePluginPolicies(names) ? null : found
+  }
+
+  /** A policy of Cilium or Calico can allow what a NetworkPolicy does not. */
+  #mayHavePluginPolicies(namespaces: readonly string[]): boolean {
+    const { resources, failures } = this.#reader.api.discovery.get()
+    const failed = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
+    return (
+      failed.some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
+      this.#list(resources.filter(isUnevaluatedKind).map(kindFor), namespaces)?.length !== 0
+    )
+  }
+
+  /** The objects that are in these namespaces or cluster-scoped. Null unless all of them are known. */
+  #list(wanted: readonly Kind[], namespaces: readonly string[]): readonly Fact[] | null {
+    const { api, graph, loader } = this.#reader
+    const lists = wanted.flatMap(kind => {
+      const all = cached(this.#byNamespace, kind, () =>
+        Map.groupBy(graph.ofKind(kind), each => each.namespace),
+      )
+      const scopes = api.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
+      return scopes.map(scope => (loader.require(kind, scope) === 'known' ? (all.get(scope) ?? []) : null))
+    })
+    return lists.every(list => list !== null) ? lists.flat() : null
+  }
+
+  /** The Pods that forward the route's traffic. Empty if some cannot be identified. */
+  #proxies({ links, networkSpec }: Fact): readonly Fact[] {
+    const className = textAt(networkSpec, 'className')
+    if (className !== '') {
+      const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
+      const [found] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).facts
+      const name = ingressControllers.get(textAt(found?.networkSpec, 'controller'))
+      return name === undefined ? [] : this.#labeled('', { [nameLabel]: found?.labels[nameLabel] ?? name })
+    }
+    const parents = links.filter(({ relation }) => relation === 'attached to')
+    const pods = parents.map(({ kind, namespace, name }) => {
+      if (kind.kind !== 'Gateway') return []
+      // The standard label, from GEP-1762. Envoy Gateway runs the Pods in its own namespace.
+      const local = this.#labeled(namespace, { 'gateway.networking.k8s.io/gateway-name': name })
+      const owner = 'gateway.envoyproxy.io/owning-gateway'
+      return local.length > 0
+        ? local
+        : this.#labeled('', { [`${owner}-name`]: name, [`${owner}-namespace`]: namespace })
+    })
+    return pods.some(({ length }) => length === 0) ? [] : pods.flat()
+  }
+
+  /** An empty namespace means all. */
+  #labeled(namespace: string, labels: Labels): readonly Fact[] {
+    const { graph, loader } = this.#reader
+    const selector = Object.entries(labels).map(([key, value]) => ({
+      key,
+      operator: 'in' as const,
+      values: [value],
+    }))
+    const labelSelector = printLabelSelector(selector)
+    return cached(this.#pods, `${namespace}|${labelSelector}`, () => {
+      const names = namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
+      if (!names || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known') return []
+      return distinctPods(names.flatMap(name => [...graph.selected(name, selector)]))
+    })
+  }
+}
+
+/** One Pod for each set of equal replicas. */
+function distinctPods(facts: readonly Fact[]): readonly Fact[] {
+  const pods = facts.filter(({ kind }) => kind === podKind).sort(byId)
+  const keyOf = (pod?: Fact): unknown => [pod?.namespace, pod?.labels, pod?.networkSpec]
+  return pods.filter((pod, index) => !isEqual(keyOf(pod), keyOf(pods[index - 1])))
+}
+
+function objectOf({ info, namespace, name, labels, networkSpec: spec }: Fact): KubeObject {
+  return { apiVersion: apiVersionOf(info), kind: info.kind, metadata: { namespace, name, labels }, spec }
+}
+
+function evaluate(
+  route: Fact,
+  objects: readonly Fact[],
+  pods: readonly Fact[],
+  proxies: readonly Fact[],
+): Explanation | null {
+  const idOf = (fact: Fact): string => refId(refOf(objectOf(fact)))
+  // Address translation can give a Pod the address of its node, and a second address can be any IPv6 one.
+  const workloads = [...proxies, ...pods].map(fact => {
+    const workload = workloadFacts(objectOf(fact))
+    const addresses = at(fact.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
+    return { ...workload, pod: { ...workload.pod, addresses } }
+  })
+  const model = new NetworkModel({ objects: objects.map(objectOf), workloads })
+  const proxyIds = new Set(proxies.map(idOf))
+  const sources = model.workloads.filter(({ ref }) => proxyIds.has(refId(ref)))
+  for (const backend of listAt(route.networkSpec, 'backends')) {
+    const [name, port] = [textAt(backend, 'name'), at(backend, 'port')]
+    const id = `${textAt(backend, 'namespace') || route.namespace}/${textAt(backend, 'kind') || 'Service'}/${name}`
+    const service = model.services.find(each => refId(refOf(each)) === id)
+    const cut = service && findCutOff(model, service, at(port, 'number') ?? at(port, 'name') ?? port, sources)
+    const policy = cut && objects.find(each => idOf(each) === refId(cut.policy))
+    if (!cut || !policy) continue
+    const found = explanation('networkPolicy', policy, {
+      title: `${policy.kind.kind} ${policy.name} cuts off ${route.kind.kind} ${route.name}`,
+      detail:
+        proxies[0] === undefined
+          ? `No ingress rule allows ${cut.ports} on the Pods of Service ${name}. Allow this port for the proxy or load balancer.`
+          : `The proxy Pods in namespace ${proxies[0].namespace} cannot reach the Pods of Service ${name} on ${cut.ports}. Allow this connection in the policy’s ${cut.direction} rules.`,
+    })
+    return { ...found, blockedId: route.id }
+  }
+  return null
+}

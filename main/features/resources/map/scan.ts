@@ -1,0 +1,166 @@
+import { type ApiClient, budgetOf, resourcePath } from '#main/cluster/api/index.ts'
+import { acceptOf } from '#main/cluster/watch/index.ts'
+import { type Clock, mapAtOnce, type Timer } from '#shared/async/index.ts'
+import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { isBuiltInGroup } from '#shared/kinds/index.ts'
+import { listAt, numberAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
+
+/** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
+export type ScanPurpose = 'instances' | 'owners'
+
+/** What a list showed. */
+export interface Sample {
+  readonly count: number
+  readonly ownerUids: ReadonlySet<string>
+  readonly error: AppErrorBody | null
+}
+
+const concurrency = 4
+const pageSizes: Readonly<Record<ScanPurpose, number>> = { instances: 1, owners: 500 }
+const rescanAfterMs = 60_000
+/** Records of other objects. They are numerous, and not part of any application. */
+const records =
+  /^(Event|Endpoints|ComponentStatus|CiliumEndpoint|CiliumIdentity|PodMetrics|NodeMetrics|.*Report)$/
+
+/** The kinds that a scan covers. An empty namespace means the whole cluster. */
+export function scannedKinds(
+  api: ApiClient,
+  namespace: string,
+  purpose: ScanPurpose,
+): readonly ResourceInfo[] {
+  return api.discovery
+    .get()
+    .resources.filter(
+      info =>
+        info.preferred &&
+        (purpose === 'owners' || !isBuiltInGroup(info.group)) &&
+        (info.namespaced || namespace === '') &&
+        info.verbs.includes('watch') &&
+        !records.test(info.kind),
+    )
+}
+
+const scans = new WeakMap<ApiClient, Map<string, KindScan>>()
+
+/**
+ * Samples the metadata of many kinds, to find the few that are worth watching. After the first round
+ * it reads one kind at a time, within the request budget. Views share a scan.
+ */
+export class KindScan {
+  readonly #api: ApiClient
+  readonly #namespace: string
+  readonly #purpose: ScanPurpose
+  readonly #clock: Clock
+  readonly #listeners = new Set<() => void>()
+  readonly #stop = new AbortController()
+  readonly #samples = new Map<string, Sample>()
+  #timer: Timer | null = null
+  #completedAt: number | null = null
+
+  private constructor(api: ApiClient, namespace: string, purpose: ScanPurpose, clock: Clock) {
+    this.#api = api
+    this.#namespace = namespace
+    this.#purpose = purpose
+    this.#clock = clock
+    void this.#scanAll()
+  }
+
+  /** Joins or starts a scan. Call `leave` with the same listener when done. */
+  static join(
+    api: ApiClient,
+    namespace: string,
+    purpose: ScanPurpose,
+    clock: Clock,
+    listener: () => void,
+  ): KindScan {
+    const own = scans.get(api) ?? new Map<string, KindScan>()
+    const key = `${purpose}|${namespace}`
+    const scan = own.get(key) ?? new KindScan(api, namespace, purpose, clock)
+    scans.set(api, own.set(key, scan))
+    scan.#listeners.add(listener)
+    if (scan.#completedAt !== null && clock.elapsed() - scan.#completedAt > rescanAfterMs)
+      void scan.#scanAll()
+    return scan
+  }
+
+  leave(listener: () => void): void {
+    if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return
+    scans.get(this.#api)?.delete(`${this.#purpose}|${this.#namespace}`)
+    this.#stop.abort()
+    this.#timer?.cancel()
+  }
+
+  get isComplete(): boolean {
+    return this.#completedAt !== null
+  }
+
+  /** Undefined for a kind that has not been read yet. */
+  sampleOf(info: ResourceInfo): Sample | undefined {
+    return this.#samples.get(resourceKey(info))
+  }
+
+  get #kinds(): readonly ResourceInfo[] {
+    return scannedKinds(this.#api, this.#namespace, this.#purpose)
+  }
+
+  async #scanAll(): Promise<void> {
+    this.#timer?.cancel()
+    this.#completedAt = null
+    await mapAtOnce(this.#kinds, concurrency, info => this.#read(info))
+    this.#completedAt = this.#clock.elapsed()
+    this.#continue(0)
+  }
+
+  #continue(index: number): void {
+    if (this.#stop.signal.aborted || !this.isComplete) return
+    for (const listener of this.#listeners) listener()
+    this.#timer?.cancel()
+    const next = async (): Promise<void> => {
+      const kinds = this.#kinds
+      if (kinds[index] !== undefined) await this.#read(kinds[index])
+      this.#continue(index + 1 < kinds.length ? index + 1 : 0)
+    }
+    this.#timer = budgetOf(this.#api.session, this.#clock).after(
+      index === 0 ? rescanAfterMs : 0,
+      1,
+      () => void next(),
+    )
+  }
+
+  async #read(
+    info: ResourceInfo,
+    next = '',
+    ownerUids = new Set<string>(this.sampleOf(info)?.ownerUids),
+  ): Promise<void> {
+    if (this.#stop.signal.aborted) return
+    try {
+      const response = await this.#api.session.request({
+        method: 'GET',
+        path: resourcePath(info, { namespace: this.#namespace }),
+        query: { limit: pageSizes[this.#purpose], ...(next && { continue: next }) },
+        accept: acceptOf('metadata', 'list'),
+        purpose: `list ${info.resource}`,
+        signal: this.#stop.signal,
+      })
+      const list = await response.json()
+      const items = listAt(list, 'items')
+      const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
+      for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
+      const token = textAt(list, 'metadata', 'continue')
+      // Later rounds read one page, to stay within the request budget.
+      if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
+        return await this.#read(info, token, ownerUids)
+      this.#samples.set(resourceKey(info), {
+        count: items.length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0),
+        ownerUids,
+        error: null,
+      })
+    } catch (error) {
+      if (isCancelled(error)) return
+      if (!isAppError(error)) throw error
+      // Keep an earlier result: a lost connection must not end the watch of this kind.
+      if (this.sampleOf(info)?.error !== null)
+        this.#samples.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
+    }
+  }
+}

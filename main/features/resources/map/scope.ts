@@ -1,0 +1,59 @@
+/** Which kinds the map of a namespace and the problem list load. */
+import { isBuiltInGroup, kinds, kindsIn, podSelectorKinds, workloadKinds } from '#shared/kinds/index.ts'
+import { type Fact, type Kind, kindFor, podKind } from './facts.ts'
+import type { ClusterReader } from './reader.ts'
+
+const commonKinds = [
+  ...workloadKinds,
+  ...podSelectorKinds,
+  ...kindsIn('', 'ConfigMap', 'Secret', 'ServiceAccount', 'PersistentVolumeClaim', 'ReplicationController'),
+  { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' },
+  { group: 'networking.k8s.io', kind: 'Ingress' },
+]
+const clusterKinds = [kinds.node, kinds.volume, kinds.storageClass]
+
+export const problemKinds: readonly Kind[] = [
+  ...commonKinds.filter(({ kind }) => kind !== 'NetworkPolicy'),
+  ...clusterKinds,
+  kinds.event,
+  kinds.namespace,
+  { group: 'apiregistration.k8s.io', kind: 'APIService' },
+].map(kindFor)
+
+export const mapKinds: readonly Kind[] = [
+  ...commonKinds,
+  ...clusterKinds,
+  kinds.endpointSlice,
+  ...kindsIn('rbac.authorization.k8s.io', 'Role', 'RoleBinding'),
+].map(kindFor)
+
+/** Scanning for custom kinds takes a request for each kind and namespace. */
+const maxScannedNamespaces = 5
+
+/** Watches these kinds and the custom resources. An empty namespace means the whole cluster. */
+export function requireScope(reader: ClusterReader, wanted: readonly Kind[], namespace: string): void {
+  const { api, loader } = reader
+  reader.scope = { kinds: wanted, namespace }
+  for (const kind of wanted)
+    if (namespace === '' || api.findKind(kind.group, kind.kind)?.namespaced !== false)
+      loader.require(kind, namespace)
+  // Wait for Pods, which show whether the user can read the whole cluster.
+  const readable = namespace === '' ? loader.fallbackNamespaces(podKind) : []
+  if (namespace === '' && !loader.hasResponded(podKind)) return
+  for (const each of readable.length > 0 ? readable.slice(0, maxScannedNamespaces) : [namespace])
+    reader.requireCustomKinds(each)
+}
+
+const memberKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
+
+/** Whether an object belongs on the map of a namespace. Others are drawn only where something references them. */
+export function isOnMap(fact: Fact, namespace: string): boolean {
+  const { kind, name, labels } = fact
+  if (namespace !== '' && fact.namespace !== namespace) return false
+  if (!memberKinds.has(kind)) return !isBuiltInGroup(kind.group)
+  if (kind.key === '/ServiceAccount') return name !== 'default'
+  // Helm's release records, and the CA that every namespace has.
+  return kind.key === '/ConfigMap' || kind.key === '/Secret'
+    ? labels.owner !== 'helm' && name !== 'kube-root-ca.crt'
+    : true
+}

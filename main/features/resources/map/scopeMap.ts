@@ -1,0 +1,264 @@
+/** The map of a namespace or cluster: a summary of each group, and a drawing of the expanded ones. */
+
+import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { Coverage, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
+import type { Failure, HealthState } from '#shared/kinds/index.ts'
+import { severityOf, worse } from './causes.ts'
+import { Diagnosis } from './diagnosis.ts'
+import { Drawing } from './drawing.ts'
+import { claimKind, type Fact, isProblem, isUnhealthy, secretKind } from './facts.ts'
+import type { ResourceGraph } from './graph.ts'
+import type { Group } from './groupNames.ts'
+import { byApplication, byNamespace, Grouping } from './groups.ts'
+import type { ClusterReader } from './reader.ts'
+import { isOnMap, mapKinds, requireScope } from './scope.ts'
+
+export type MapContent = Omit<ResourceMap, keyof Coverage> & Partial<Coverage>
+
+/** A group with the groups that were merged into it. */
+interface GroupEntry {
+  readonly group: Group
+  readonly parts: readonly Group[]
+  readonly release: Failure | undefined
+  /** The worst problem, if any. */
+  readonly problem: HealthState | null
+}
+
+export const maxNodes = 300
+/** Most drawn nodes are folded into cards, so a drawing can be this much larger than what is shown. */
+const foldRatio = 4
+const maxGroups = 200
+const maxAutoExpanded = 3
+/** A namespace with this few groups shows all of them expanded. */
+const maxFewGroups = 4
+
+export function cycleNotice({ kind, name }: Fact): string {
+  return `The owner references of ${kind.kind} ${name} form a cycle, so the garbage collector cannot delete these objects. Remove one of the references.`
+}
+
+export class ScopeMap {
+  readonly #namespace: string
+  #groupings: Readonly<Record<MapOptions['groupBy'], Grouping>> | undefined
+  /** The order and the expanded groups are chosen once for each query, so that updates move nothing. */
+  #layout = { query: '', ranks: new Map<string, number>(), expanded: new Set<string>() }
+
+  constructor(namespace: string) {
+    this.#namespace = namespace
+  }
+
+  async compute(
+    reader: ClusterReader,
+    now: number,
+    slicer: Slicer,
+    options: MapOptions,
+  ): Promise<MapContent> {
+    this.#groupings ??= this.#follow(reader.graph)
+    const grouping = this.#groupings[options.groupBy]
+    requireScope(reader, mapKinds, this.#namespace)
+    const diagnosis = new Diagnosis(reader, now)
+    const prominent = new Set<Fact>()
+    const problems = await findProblems(grouping, diagnosis, prominent, slicer)
+    const entries: GroupEntry[] = []
+    for (const [group, parts] of linkedGroups(grouping, options.group)) {
+      if (options.find !== '' && slicer.isSpent()) await slicer.pause()
+      const isRelease = group.application?.source === 'Helm release'
+      const release = isRelease
+        ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
+        : undefined
+      // Helm keeps the status of a release in Secrets.
+      const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
+      let problem: HealthState | null = release?.state ?? (isUnknown ? 'unknown' : null)
+      for (const part of parts) problem = worse(problem, problems.get(part) ?? null)
+      const entry = { group, parts, release, problem }
+      if (isSelected(entry, options, reader.graph, prominent)) entries.push(entry)
+    }
+    const shown = this.#arrange(entries, options, reader.isComplete)
+    const groups: MapGroup[] = []
+    const notices: string[] = []
+    let room = maxNodes
+    for (const entry of shown) {
+      if (slicer.isSpent()) await slicer.pause()
+      const { id } = entry.group
+      const isExpanded =
+        options.group !== '' ||
+        options.expanded.includes(id) ||
+        (this.#layout.expanded.has(id) && !options.collapsed.includes(id))
+      const parts = new Set<Group | undefined>(isExpanded ? entry.parts : [])
+      const isMember = (fact: Fact): boolean => parts.has(grouping.groupOf(fact))
+      const isInside = (fact: Fact): boolean =>
+        !isOnMap(fact, this.#namespace) ||
+        fact.links.length === 0 ||
+        fact.kind === claimKind ||
+        isMember(fact)
+      const drawing = isExpanded
+        ? new Drawing({
+            id,
+            diagnosis,
+            options,
+            maxNodes: Math.max(room, 30) * foldRatio,
+            subject: null,
+            isInside,
+            prominent,
+          })
+        : null
+      if (entry.release !== undefined) drawing?.addRelease(entry.release)
+      if (drawing !== null) notices.push(...drawMembers(drawing, entry, reader.graph, isMember))
+      groups.push(groupOf(entry, drawing, options, Math.max(room, 30)))
+      room -= groups.at(-1)?.nodes.length ?? 0
+    }
+    return { groups, omittedGroups: entries.length - shown.length, objects: grouping.size, notices }
+  }
+
+  #follow(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
+    const isMember = (fact: Fact): boolean => isOnMap(fact, this.#namespace)
+    const application = new Grouping(graph, byApplication, isMember)
+    const namespace = new Grouping(graph, byNamespace, isMember)
+    graph.onChange = id => {
+      application.update(id)
+      namespace.update(id)
+    }
+    return { application, namespace }
+  }
+
+  /** Picks the groups to show and their order. */
+  #arrange(
+    entries: readonly GroupEntry[],
+    { groupBy, find, problemsOnly }: MapOptions,
+    isComplete: boolean,
+  ): readonly GroupEntry[] {
+    const text = find.trim().toLowerCase()
+    const score = ({ group, problem }: GroupEntry): number =>
+      (group.title.toLowerCase() === text ? 10 : 0) + severityOf(problem)
+    const ranked = entries.map(entry => ({
+      entry,
+      score: text === '' ? severityOf(entry.problem) : score(entry),
+    }))
+    const shown = ranked
+      .sort((a, b) => b.score - a.score)
+      .slice(0, maxGroups)
+      .map(({ entry }) => entry)
+    const query = JSON.stringify([groupBy, text, problemsOnly])
+    if (this.#layout.query !== query) {
+      const wanted =
+        shown.length <= (this.#namespace === '' ? 1 : maxFewGroups)
+          ? shown
+          : shown
+              .filter(({ problem }) => text !== '' || (problem === 'degraded' && groupBy === 'application'))
+              .slice(0, maxAutoExpanded)
+      const expanded = new Set(isComplete ? wanted.map(({ group }) => group.id) : [])
+      this.#layout = { query: isComplete ? query : '', ranks: new Map(), expanded }
+    }
+    const { ranks } = this.#layout
+    for (const { group } of shown) if (!ranks.has(group.id)) ranks.set(group.id, ranks.size)
+    return shown.sort((a, b) => (ranks.get(a.group.id) ?? 0) - (ranks.get(b.group.id) ?? 0))
+  }
+}
+
+/** All groups, or the one that a link names. A component is shown without the rest of its namespace. */
+function linkedGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
+  if (id === '') return sorted
+  for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
+  for (const [group, parts] of sorted) {
+    const part = parts.find(each => each.id === id)
+    if (part !== undefined) return [group.application === null ? [part, [part]] : [group, parts]]
+  }
+  return []
+}
+
+/** The worst problem of each group. Also adds the objects above a problem to `prominent`. */
+async function findProblems(
+  grouping: Grouping,
+  diagnosis: Diagnosis,
+  prominent: Set<Fact>,
+  slicer: Slicer,
+): Promise<ReadonlyMap<Group, HealthState | null>> {
+  const { graph } = diagnosis.reader
+  const problems = new Map<Group, HealthState | null>()
+  for (const fact of new Set([...graph.suspects, ...diagnosis.roots.failingFacts])) {
+    if (slicer.isSpent()) await slicer.pause()
+    const group = grouping.groupOf(fact)
+    if (group === undefined || diagnosis.isSuperseded(fact)) continue
+    const state = worse(isUnhealthy(fact) ? fact.health.state : null, diagnosis.causeOf(fact)?.state ?? null)
+    if (state === null) continue
+    problems.set(group, worse(problems.get(group) ?? null, state))
+    markWithOwners(fact, graph, prominent)
+  }
+  return problems
+}
+
+function markWithOwners(fact: Fact, graph: ResourceGraph, marked: Set<Fact>): void {
+  for (let each: Fact | undefined = fact; each !== undefined && !marked.has(each); each = graph.ownerOf(each))
+    marked.add(each)
+}
+
+/** Applies the filters. Also adds the objects that match the search to `prominent`. */
+function isSelected(
+  { group, parts, problem }: GroupEntry,
+  options: MapOptions,
+  graph: ResourceGraph,
+  prominent: Set<Fact>,
+): boolean {
+  if (options.group === '' && options.problemsOnly && !isProblem(problem)) return false
+  const text = options.find.trim().toLowerCase()
+  if (text === '' || group.title.toLowerCase().includes(text)) return true
+  let isMatch = options.group !== ''
+  for (const { members } of parts)
+    for (const fact of members.values()) {
+      if (!fact.name.toLowerCase().includes(text)) continue
+      markWithOwners(fact, graph, prominent)
+      isMatch = true
+    }
+  return isMatch
+}
+
+/** Draws a group from the top down. Returns a notice if its owner references form a cycle. */
+function drawMembers(
+  drawing: Drawing,
+  { parts }: GroupEntry,
+  graph: ResourceGraph,
+  isMember: (fact: Fact) => boolean,
+): readonly string[] {
+  const [roots, referenced, owned]: [Fact[], Fact[], Fact[]] = [[], [], []]
+  for (const { members } of parts)
+    for (const fact of members.values()) {
+      const owner = graph.ownerOf(fact)
+      if (owner !== undefined && isMember(owner)) owned.push(fact)
+      else if (fact.podLabels === null && fact.kind.key !== '/Service' && graph.referrersOf(fact).size > 0)
+        referenced.push(fact)
+      else roots.push(fact)
+    }
+  // Referenced objects come second, so that they are stacked below the workload that uses them.
+  drawing.addRoots(roots)
+  drawing.addRoots(referenced)
+  const cyclic = owned.filter(fact => drawing.nodeOf(fact) === undefined && graph.rootOf(fact) === null)
+  drawing.addRoots(cyclic)
+  return cyclic.slice(0, 1).map(cycleNotice)
+}
+
+function groupOf(
+  { group, parts, problem }: GroupEntry,
+  drawing: Drawing | null,
+  options: MapOptions,
+  maxShown: number,
+): MapGroup {
+  const { id, title, application, namespace } = group
+  return {
+    ...{ id, title, application, namespace },
+    count: parts.reduce((sum, { members }) => sum + members.size, 0),
+    state: problem ?? quietState(parts),
+    isExpanded: drawing !== null,
+    ...(drawing?.canvas.finish(options, maxShown) ?? { nodes: [], edges: [] }),
+    omitted: drawing?.canvas.omitted ?? 0,
+  }
+}
+
+/** The state of a group without problems. Null if none of its objects has a health. */
+function quietState(parts: readonly Group[]): HealthState | null {
+  let state: HealthState | null = null
+  for (const { members } of parts)
+    for (const { health } of members.values()) {
+      if (health.state === 'suspended') return health.state
+      if (health.state === 'healthy') state = health.state
+    }
+  return state
+}

@@ -1,0 +1,132 @@
+/** Decides which sibling objects are drawn as one node. */
+import type { MapNode } from '#shared/ipc/index.ts'
+import { pluralOf } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { claimKind, type Fact, type Kind, podKind } from './facts.ts'
+import type { ResourceGraph } from './graph.ts'
+
+export type Position = 'root' | 'beside subject' | 'below'
+
+interface Bucket {
+  /** Stable across updates. */
+  readonly key: string
+  readonly members: Fact[]
+  /** Has enough members for a stack. */
+  readonly isLarge: boolean
+}
+
+const configurationKinds: ReadonlySet<string> = new Set(['/ConfigMap', '/Secret', '/ServiceAccount'])
+const collator = new Intl.Collator('en', { numeric: true })
+/** Above this count, sorting takes too long for one update. */
+const maxSorted = 1000
+const maxCards = 100
+
+/** Sorts objects into buckets of the same kind and health. */
+export function stacksOf(
+  facts: readonly Fact[],
+  position: Position,
+  graph: ResourceGraph,
+  isProminent: (fact: Fact) => boolean,
+): readonly Bucket[] {
+  const buckets = new Map<string, Fact[]>()
+  // Neighbors are usually alike, which saves building a key for each of thousands of replicas.
+  let last: { readonly fact: Fact; readonly prominent: boolean; readonly members: Fact[] } | undefined
+  for (const fact of facts) {
+    const prominent = isProminent(fact)
+    const isConfiguration =
+      configurationKinds.has(fact.kind.key) &&
+      (position === 'below' || (position === 'root' && graph.referrersOf(fact).size === 0))
+    if (isConfiguration || last === undefined || last.prominent !== prominent || !isAlike(last.fact, fact)) {
+      const { state, reason } = fact.health
+      const kind = !isConfiguration ? fact.kind.key : isShared(fact, graph) ? fact.id : 'configuration'
+      const key = `${kind}|${state}|${reason.slice(0, 64)}|${prominent}`
+      last = { fact, prominent, members: buckets.get(key) ?? [] }
+      buckets.set(key, last.members)
+    }
+    last.members.push(fact)
+  }
+  return [...buckets]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, members]) => ({ key, members, isLarge: members.length >= minStack(members[0], position) }))
+}
+
+/** Workloads, and the objects that fold into their cards, are stacked only in very large groups. */
+export function formsCards(members: readonly Fact[]): boolean {
+  const [first] = members
+  if (first === undefined || members.length > maxCards || /^(Pod|ReplicaSet|Job)$/.test(first.kind.kind))
+    return false
+  return members.some(
+    ({ podLabels, links }) =>
+      podLabels !== null || links.some(({ relation }) => relation === 'selects' || relation === 'scales'),
+  )
+}
+
+function isAlike(a: Fact, b: Fact): boolean {
+  return a.kind === b.kind && a.health.state === b.health.state && a.health.reason === b.health.reason
+}
+
+/** An object that several workloads use keeps its own node, so that each edge has the right target. */
+function isShared(fact: Fact, graph: ResourceGraph): boolean {
+  let users = 0
+  for (const { kind, owners } of graph.referrersOf(fact))
+    if (
+      (owners.length === 0 || (kind !== podKind && !/^(ReplicaSet|Job)$/.test(kind.kind))) &&
+      kind.kind !== 'RoleBinding' &&
+      ++users > 1
+    )
+      return true
+  return false
+}
+
+function minStack(first: Fact | undefined, position: Position): number {
+  if (first === undefined || position === 'beside subject') return 9
+  const { kind, links } = first
+  if (position === 'root') return links.length === 0 && first.podLabels === null ? 4 : 13
+  return kind === podKind ||
+    kind === claimKind ||
+    kind.key === '/PersistentVolume' ||
+    configurationKinds.has(kind.key) ||
+    /^(ReplicaSet|Job)$/.test(kind.kind)
+    ? 2
+    : 9
+}
+
+/** The first `limit` objects. Pods are sorted by name, and the revisions of a workload newest first. */
+export function byName(facts: readonly Fact[], limit: number): readonly Fact[] {
+  const isRevision = /^(ReplicaSet|Job)$/.test(facts[0]?.kind.kind ?? '')
+  return facts
+    .slice(0, Math.max(limit, maxSorted))
+    .sort((a, b) => (isRevision ? b.created - a.created : 0) || collator.compare(a.name, b.name))
+    .slice(0, limit)
+}
+
+export function stackFields(
+  facts: readonly Fact[],
+): Pick<MapNode, 'type' | 'kind' | 'title' | 'count' | 'health'> {
+  const counts = new Map<Kind, { kind: string; resource: string; count: number }>()
+  for (const { kind, info } of facts) {
+    const entry = counts.get(kind) ?? { kind: kind.kind, resource: info.resource, count: 0 }
+    entry.count++
+    counts.set(kind, entry)
+  }
+  const kinds = [...counts.values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
+  const { state = null, reason = '' } = facts[0]?.health ?? {}
+  const kind = kinds.length > 1 ? 'Configuration' : (kinds[0]?.kind ?? '')
+  const fallback =
+    state === 'healthy'
+      ? 'Ready'
+      : state === null && kind === 'ReplicaSet'
+        ? 'Scaled to zero'
+        : state === null
+          ? ''
+          : 'Not ready'
+  return {
+    type: 'stack',
+    kind,
+    title: kinds
+      .map(each => counted(each.count, each.kind, each.kind === claimKind.kind ? 'PVCs' : pluralOf(each)))
+      .join(', '),
+    count: facts.length,
+    health: { state, reason: reason || fallback, ready: '' },
+  }
+}

@@ -1,0 +1,143 @@
+/** Evidence of a failure that is visible in one object. `Diagnosis` combines it with related objects. */
+import { finalizersOf, type Health, type KindName } from '#shared/kinds/index.ts'
+import { at, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
+
+export interface Symptom {
+  readonly type:
+    | 'deleting'
+    | 'unscheduled'
+    | 'image'
+    | 'configuration'
+    | 'outOfMemory'
+    | 'crash'
+    | 'cannotStart'
+    | 'rejected'
+    | 'starting'
+    | 'notReady'
+    | 'createFailed'
+    | 'event'
+  /** The container, image, finalizers or reason that the type refers to. */
+  readonly subject: string
+  /** What Kubernetes reported. */
+  readonly message: string
+  readonly since: number
+  /** For an event, `since` is its latest occurrence, and this is its first. */
+  readonly first?: number
+  readonly exitCode?: number
+  /** For a namespace, the message that lists its remaining resources. */
+  readonly remaining?: string
+  /** The Pod has ended and will not run again. */
+  readonly isFinished?: boolean
+}
+
+const maxMessageLength = 1000
+const imageReasons =
+  /^(ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable)$/
+/** The Warning events that explain a failure which the status does not. */
+const eventReasons =
+  /^(FailedCreate|FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|ProvisioningFailed|SyncLoadBalancerFailed)$/
+
+function symptom(type: Symptom['type'], subject: string, message: string, since: number): Symptom {
+  return { type, subject: truncate(subject, 300), message: truncate(message.trim(), maxMessageLength), since }
+}
+
+function condition(object: KubeObject, type: string): unknown {
+  return listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === type)
+}
+
+export function symptomOf({ group, kind }: KindName, object: KubeObject, health: Health): Symptom | null {
+  if (group === '' && kind === 'Event') return eventSymptom(object)
+  const deleted = timeAt(object, 'metadata', 'deletionTimestamp')
+  if (deleted !== 0) {
+    const blocking = [
+      'NamespaceDeletionDiscoveryFailure',
+      'NamespaceDeletionContentFailure',
+      'NamespaceFinalizersRemaining',
+    ]
+      .map(type => condition(object, type))
+      .find(each => textAt(each, 'status') === 'True')
+    const message = textAt(blocking, 'message')
+    const remaining = textAt(condition(object, 'NamespaceContentRemaining'), 'message')
+    return { ...symptom('deleting', finalizersOf(object).join(', '), message, deleted), remaining }
+  }
+  const isPod = group === '' && kind === 'Pod'
+  // When a node stops responding, the containers of its Pods still look ready.
+  const isLost =
+    isPod &&
+    textAt(object, 'status', 'phase') === 'Running' &&
+    textAt(condition(object, 'Ready'), 'status') === 'False'
+  if ((health.state === 'healthy' && !isLost) || health.state === 'suspended') return null
+  if (isPod) {
+    const found = podSymptom(object)
+    return textAt(object, 'status', 'phase') === 'Failed' ? { ...found, isFinished: true } : found
+  }
+  const failure = condition(object, 'ReplicaFailure')
+  return textAt(failure, 'status') === 'True'
+    ? symptom('createFailed', '', textAt(failure, 'message'), timeAt(failure, 'lastTransitionTime'))
+    : null
+}
+
+function eventSymptom(event: KubeObject): Symptom | null {
+  const reason = textAt(event, 'reason')
+  if (!eventReasons.test(reason)) return null
+  const last =
+    Math.max(
+      timeAt(event, 'series', 'lastObservedTime'),
+      timeAt(event, 'lastTimestamp'),
+      timeAt(event, 'eventTime'),
+    ) || timeAt(event, 'metadata', 'creationTimestamp')
+  const first = timeAt(event, 'firstTimestamp') || timeAt(event, 'eventTime') || last
+  return { ...symptom('event', reason, textAt(event, 'message'), last), first }
+}
+
+function podSymptom(pod: KubeObject): Symptom {
+  const since =
+    timeAt(condition(pod, 'Ready'), 'lastTransitionTime') || timeAt(pod, 'metadata', 'creationTimestamp')
+  const phase = textAt(pod, 'status', 'phase')
+  const scheduled = condition(pod, 'PodScheduled')
+  if (textAt(scheduled, 'status') === 'False')
+    return symptom('unscheduled', '', textAt(scheduled, 'message'), since)
+  const reason = textAt(pod, 'status', 'reason')
+  if (phase === 'Failed' && reason !== '')
+    return symptom('rejected', reason, textAt(pod, 'status', 'message'), since)
+  const statuses = [
+    ...listAt(pod, 'status', 'initContainerStatuses'),
+    ...listAt(pod, 'status', 'containerStatuses'),
+  ]
+  for (const status of statuses) {
+    const found = containerSymptom(pod, status, since)
+    if (found !== null) return found
+  }
+  if (phase === 'Failed') return symptom('rejected', phase, textAt(pod, 'status', 'message'), since)
+  const waiting = statuses.find(status => at(status, 'ready') !== true)
+  const message = textAt(condition(pod, 'Ready'), 'message')
+  return symptom(phase === 'Running' ? 'notReady' : 'starting', textAt(waiting, 'name'), message, since)
+}
+
+function containerSymptom(pod: KubeObject, status: unknown, since: number): Symptom | null {
+  if (at(status, 'ready') === true) return null
+  const name = textAt(status, 'name')
+  const reason = textAt(status, 'state', 'waiting', 'reason')
+  const message = textAt(status, 'state', 'waiting', 'message')
+  if (imageReasons.test(reason)) {
+    const containers = [...listAt(pod, 'spec', 'containers'), ...listAt(pod, 'spec', 'initContainers')]
+    const image = textAt(
+      containers.find(each => textAt(each, 'name') === name),
+      'image',
+    )
+    return symptom('image', image || textAt(status, 'image'), message, since)
+  }
+  if (reason === 'CreateContainerConfigError') return symptom('configuration', name, message, since)
+  if (reason.endsWith('Error')) return symptom('cannotStart', name, message, since)
+  const exit = at(status, 'state', 'terminated') ?? at(status, 'lastState', 'terminated')
+  const exitCode = numberAt(exit, 'exitCode') ?? 0
+  // An exit from before the container was last ready does not explain why it is not ready now.
+  const isOld = at(status, 'state', 'running') !== undefined && timeAt(exit, 'finishedAt') < since - 60_000
+  if (reason !== 'CrashLoopBackOff' && (exitCode === 0 || isOld)) return null
+  const exitReason = textAt(exit, 'reason')
+  const type =
+    exitReason === 'OOMKilled' ? 'outOfMemory' : exitReason === 'StartError' ? 'cannotStart' : 'crash'
+  const found = symptom(type, name, textAt(exit, 'message'), since)
+  return exit === undefined ? found : { ...found, exitCode }
+}

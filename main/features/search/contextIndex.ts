@@ -1,0 +1,148 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
+import { mapAtOnce } from '#shared/async/index.ts'
+import { errorBody, isNotInDump } from '#shared/errors/index.ts'
+import type { Contract, ParamsOf, SkippedResource } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import { type EntryGroup, groupsOf, qualifiedName, searchableKinds } from './kinds.ts'
+import { listMetadata } from './list.ts'
+
+export type Scope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
+type Skip = Pick<SkippedResource, 'code' | 'reason'>
+
+const maxParallelLists = 6
+export const maxIndexedObjects = 250_000
+
+/** The state of one refresh. */
+interface Refresh {
+  readonly controller: AbortController
+  readonly pending: Set<ResourceInfo>
+  readonly skipped: SkippedResource[]
+  objects: number
+}
+
+/** The names and labels of the objects in one context. */
+export class ContextIndex {
+  readonly api: ApiClient
+  readonly #scope: Scope
+  readonly #changed: () => void
+  readonly #groups = new Map<string, readonly EntryGroup[]>()
+  #refresh: Refresh | null = null
+
+  constructor(api: ApiClient, scope: Scope, changed: () => void) {
+    this.api = api
+    this.#scope = scope
+    this.#changed = changed
+  }
+
+  get groups(): readonly EntryGroup[] {
+    return [...this.#groups.values()].flat()
+  }
+
+  /** Kinds that the latest refresh has not finished. */
+  get pending(): readonly ResourceInfo[] {
+    return [...(this.#refresh?.pending ?? [])]
+  }
+
+  get skipped(): readonly SkippedResource[] {
+    return this.#refresh?.skipped ?? []
+  }
+
+  /** Lists every kind again. A kind keeps its old entries until its new list is complete. */
+  refresh(): void {
+    this.stop()
+    const { resources, failures } = this.api.discovery.get()
+    const { namespaces, kind } = this.#scope
+    const kinds = searchableKinds(resources)
+      .filter(info => namespaces.length === 0 || info.namespaced)
+      .filter(info => kind === null || (info.group === kind.group && info.kind === kind.kind))
+    const served = new Set(kinds.map(qualifiedName))
+    for (const name of this.#groups.keys()) if (!served.has(name)) this.#groups.delete(name)
+    const skipped = failures.map(
+      ({ groupVersion, error }): SkippedResource => ({
+        context: this.api.context,
+        resource: groupVersion,
+        code: 'failed',
+        reason: error.message,
+      }),
+    )
+    const { context, damage } = this.api.session.state.get()
+    if (damage) skipped.push({ context, resource: '*', code: 'failed', reason: damage.message })
+    const refresh = { controller: new AbortController(), pending: new Set(kinds), skipped, objects: 0 }
+    this.#refresh = refresh
+    void mapAtOnce(kinds, maxParallelLists, info => this.#load(info, refresh))
+  }
+
+  /** Cancels the requests of a running refresh. */
+  stop(): void {
+    this.#refresh?.controller.abort()
+  }
+
+  async #load(info: ResourceInfo, refresh: Refresh): Promise<void> {
+    const { signal } = refresh.controller
+    if (signal.aborted) return
+    const resource = qualifiedName(info)
+    const groups: EntryGroup[] = []
+    // On the first load, each page is searchable as soon as it arrives.
+    if (!this.#groups.has(resource)) this.#groups.set(resource, groups)
+    const skip = await this.#listReadable(info, groups, refresh)
+    if (signal.aborted) return
+    this.#groups.set(resource, groups)
+    if (skip !== null) refresh.skipped.push({ context: this.api.context, resource, ...skip })
+    refresh.pending.delete(info)
+    this.#changed()
+  }
+
+  /** Falls back to single namespaces if the cluster-wide list is forbidden. */
+  async #listReadable(info: ResourceInfo, groups: EntryGroup[], refresh: Refresh): Promise<Skip | null> {
+    let { namespaces } = this.#scope
+    let skip: Skip | null = null
+    if (namespaces.length === 0) {
+      skip = await this.#list(info, '', groups, refresh)
+      if (skip?.code !== 'forbidden' || !info.namespaced) return skip
+      namespaces = this.api.session.namedNamespaces().slice(0, maxFallbackNamespaces)
+    }
+    const readable: string[] = []
+    for (const namespace of namespaces) {
+      const result = await this.#list(info, namespace, groups, refresh)
+      if (result === null) readable.push(namespace)
+      else if (result.code !== 'forbidden') return result
+      skip ??= result
+    }
+    if (skip === null || readable.length === 0) return skip
+    return {
+      code: 'partial',
+      reason: `Searched only in ${readable.join(', ')}. Other namespaces are forbidden.`,
+    }
+  }
+
+  async #list(
+    info: ResourceInfo,
+    namespace: string,
+    groups: EntryGroup[],
+    refresh: Refresh,
+  ): Promise<Skip | null> {
+    if (refresh.objects > maxIndexedObjects) return overLimit
+    const releases = new Set<string>()
+    try {
+      for await (const entries of listMetadata(this.api, info, namespace, refresh.controller.signal)) {
+        refresh.objects += entries.length
+        if (refresh.objects > maxIndexedObjects) return overLimit
+        groups.push(...groupsOf(info, entries, releases))
+        this.#changed()
+      }
+      return null
+    } catch (error) {
+      const body = errorBody(error)
+      if (isNotInDump(body)) return { code: 'notInSnapshot', reason: body.message }
+      // The kind was removed after discovery, so it has no objects.
+      if (body.status === 404 && body.reason === 'NotFound') return null
+      return { code: body.kind === 'denied' ? 'forbidden' : 'failed', reason: body.message }
+    }
+  }
+}
+
+const overLimit: Skip = {
+  code: 'limit',
+  reason: `Search reads at most ${maxIndexedObjects.toLocaleString('en')} objects per context. Use "gatehouse search -n" to search one namespace.`,
+}

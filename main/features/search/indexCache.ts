@@ -1,0 +1,60 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Clock, Timer } from '#shared/async/index.ts'
+import { ContextIndex, type Scope } from './contextIndex.ts'
+
+export const idleReleaseMs: number = 5 * 60_000
+
+export interface IndexLease {
+  readonly index: ContextIndex
+  release(): void
+}
+
+interface CachedIndex {
+  readonly index: ContextIndex
+  readonly listeners: Set<() => void>
+  idleTimer: Timer | null
+  drop(): void
+}
+
+/** Keeps the index of each context and scope between searches, until it is idle or the context closes. */
+export class IndexCache {
+  readonly #clock: Clock
+  readonly #indexes = new Map<string, CachedIndex>()
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Starts a refresh of the index. Releasing the last lease cancels the refresh. */
+  acquire(api: ApiClient, scope: Scope, changed: () => void): IndexLease {
+    const key = JSON.stringify([api.context, scope.namespaces, scope.kind])
+    const cached = this.#indexes.get(key) ?? this.#create(key, api, scope)
+    cached.idleTimer?.cancel()
+    cached.listeners.add(changed)
+    cached.index.refresh()
+    const release = (): void => {
+      cached.listeners.delete(changed)
+      if (cached.listeners.size > 0 || this.#indexes.get(key) !== cached) return
+      cached.index.stop()
+      cached.idleTimer = this.#clock.after(idleReleaseMs, cached.drop)
+    }
+    return { index: cached.index, release }
+  }
+
+  #create(key: string, api: ApiClient, scope: Scope): CachedIndex {
+    const listeners = new Set<() => void>()
+    const index = new ContextIndex(api, scope, () => {
+      for (const listener of listeners) listener()
+    })
+    const drop = (): void => {
+      unsubscribe()
+      cached.idleTimer?.cancel()
+      index.stop()
+      this.#indexes.delete(key)
+    }
+    const unsubscribe = api.session.state.subscribe(({ phase }) => phase === 'closed' && drop())
+    const cached: CachedIndex = { index, listeners, idleTimer: null, drop }
+    this.#indexes.set(key, cached)
+    return cached
+  }
+}

@@ -1,0 +1,103 @@
+/** Which kinds are searched, and how their objects rank. */
+import { kindNames, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectEntry } from './protobuf.ts'
+
+/** Objects of one kind and rank. */
+export interface EntryGroup {
+  /** Null for Helm releases. */
+  readonly resource: Resource | null
+  readonly kind: string
+  /** Lowercase words that narrow a query to this kind. */
+  readonly names: readonly string[]
+  /** Lower ranks come first. */
+  readonly rank: number
+  readonly entries: readonly ObjectEntry[]
+}
+
+const rank = { workload: 0, application: 1, common: 2, other: 3, pod: 4, generated: 5 } as const
+
+const ranks: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    workload: [
+      'deployments.apps',
+      'statefulsets.apps',
+      'daemonsets.apps',
+      'cronjobs.batch',
+      'rollouts.argoproj.io',
+    ],
+    application: [
+      'applications.argoproj.io',
+      'helmreleases.helm.toolkit.fluxcd.io',
+      'kustomizations.kustomize.toolkit.fluxcd.io',
+    ],
+    common: ['namespaces', 'nodes', 'services'],
+    pod: ['pods'],
+    generated: [
+      'replicasets.apps',
+      'controllerrevisions.apps',
+      'endpoints',
+      'endpointslices.discovery.k8s.io',
+      'leases.coordination.k8s.io',
+    ],
+  }).flatMap(([level, names]) => names.map(name => [name, rank[level as keyof typeof rank]] as const)),
+)
+
+/** These only repeat the names of other objects. */
+const excluded = /^(events|events\.events\.k8s\.io|componentstatuses|.*\.metrics\.k8s\.io)$/
+
+/** For example `pods` or `deployments.apps`. */
+export function qualifiedName({ group, resource }: Resource): string {
+  return group === '' ? resource : `${resource}.${group}`
+}
+
+function rankOf(info: Resource): number {
+  return ranks.get(qualifiedName(info)) ?? rank.other
+}
+
+/** The best rank that listing this kind can produce. */
+export function bestRankOf(info: Resource): number {
+  return storesHelmReleases(info) ? rank.application : rankOf(info)
+}
+
+/** One version of each listable kind, in loading order. Pods start early because they take the longest. */
+export function searchableKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
+  const order = (info: Resource): number => (rankOf(info) === rank.pod ? rank.common : bestRankOf(info))
+  return resources
+    .filter(info => info.preferred && info.verbs.includes('list') && !excluded.test(qualifiedName(info)))
+    .sort((a, b) => order(a) - order(b))
+}
+
+/**
+ * Groups one page of a list, and adds the Helm releases that are stored in it.
+ * @param seenReleases releases from earlier pages; updated in place
+ */
+export function groupsOf(
+  info: ResourceInfo,
+  entries: readonly ObjectEntry[],
+  seenReleases: Set<string>,
+): readonly EntryGroup[] {
+  const resource = { group: info.group, version: info.version, resource: info.resource }
+  const names = [...kindNames(info), qualifiedName(info)]
+  const group = { resource, kind: info.kind, names, rank: rankOf(info), entries }
+  if (!storesHelmReleases(info)) return [group]
+  const revisions = entries.filter(isHelmRevision)
+  const releases = revisions.flatMap(({ namespace, labels: { name = '' } }) => {
+    if (seenReleases.has(`${namespace}/${name}`)) return []
+    seenReleases.add(`${namespace}/${name}`)
+    return [{ name, namespace, labels: {} }]
+  })
+  const helm = { resource: null, kind: 'Helm release', names: ['helm', 'release', 'releases'] }
+  return [
+    { ...group, entries: entries.filter(entry => !isHelmRevision(entry)) },
+    { ...group, rank: rank.generated, entries: revisions },
+    { ...helm, rank: rank.application, entries: releases },
+  ]
+}
+
+function isHelmRevision({ labels }: ObjectEntry): boolean {
+  return labels.owner === 'helm' && Boolean(labels.name)
+}
+
+function storesHelmReleases(info: Resource): boolean {
+  return ['secrets', 'configmaps'].includes(qualifiedName(info))
+}

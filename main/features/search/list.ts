@@ -1,0 +1,69 @@
+import { Buffer } from 'node:buffer'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { listRequest, Slicer } from '#main/cluster/watch/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import { at, listAt, type ResourceInfo, textAt, textsAt, tryParseJson } from '#shared/kube/index.ts'
+import { decodeMetadataList, isProtobuf, type MetadataPage, type ObjectEntry } from './protobuf.ts'
+
+const protobufList = 'application/vnd.kubernetes.protobuf;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io'
+/** A JSON page is parsed in one task, so it must be small. Protobuf pages are decoded in slices. */
+const jsonPageSize = 500
+const protobufPageSize = 2000
+const idleTimeoutMs = 20_000
+
+/** Shared by all search work, so that several contexts together stay within one time slice. */
+export const slicer: Slicer = new Slicer()
+
+/** Lists the names and labels of one kind, page by page. @throws AppError */
+export async function* listMetadata(
+  api: ApiClient,
+  resource: ResourceInfo,
+  namespace: string,
+  signal: AbortSignal,
+): AsyncGenerator<readonly ObjectEntry[]> {
+  const target = { resource, namespace, labelSelector: '', fieldSelector: '' }
+  const parts = { target, form: 'metadata', isNamespaced: resource.namespaced, signal } as const
+  let pageSize = jsonPageSize
+  let token = ''
+  do {
+    const request = listRequest(parts, pageSize, token)
+    const response = await api.session.request({
+      ...request,
+      accept: `${protobufList},${request.accept}`,
+      whenThrottled: 'wait',
+      idleTimeout: idleTimeoutMs,
+    })
+    const chunks: Uint8Array[] = []
+    for await (const chunk of response.body) chunks.push(chunk)
+    if (slicer.isSpent()) await slicer.pause()
+    const body = Buffer.concat(chunks)
+    if (isProtobuf(body)) pageSize = protobufPageSize
+    const page = isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
+    const entries: ObjectEntry[] = []
+    for (const entry of page.entries) {
+      if (entry.name !== '') entries.push(entry)
+      if (entries.length % 64 === 0 && slicer.isSpent()) await slicer.pause()
+    }
+    signal.throwIfAborted()
+    yield entries
+    if (token !== '' && page.continue === token) throw notAList()
+    token = page.continue
+  } while (token !== '')
+}
+
+function decodeJsonList(body: Buffer): MetadataPage {
+  const list = tryParseJson(body.toString('utf8'))
+  if (!textAt(list, 'kind').endsWith('List') && !Array.isArray(at(list, 'items'))) throw notAList()
+  return {
+    entries: listAt(list, 'items').map(item => ({
+      name: textAt(item, 'metadata', 'name'),
+      namespace: textAt(item, 'metadata', 'namespace'),
+      labels: textsAt(item, 'metadata', 'labels') ?? {},
+    })),
+    continue: textAt(list, 'metadata', 'continue'),
+  }
+}
+
+function notAList(): AppError {
+  return new AppError({ kind: 'serverFault', message: 'The API server response is not a valid list.' })
+}

@@ -1,0 +1,114 @@
+/**
+ * Reads names and labels from a protobuf PartialObjectMetadataList. Unlike JSON, protobuf lets a reader
+ * skip managedFields and annotations, which are most of the bytes, and is cheaper for the API server.
+ * Field numbers are from k8s.io/apimachinery: pkg/runtime and pkg/apis/meta/v1, generated.proto.
+ */
+import type { Buffer } from 'node:buffer'
+import { AppError } from '#shared/errors/index.ts'
+
+export interface ObjectEntry {
+  readonly name: string
+  readonly namespace: string
+  readonly labels: Readonly<Record<string, string>>
+}
+
+export interface MetadataPage {
+  readonly entries: Iterable<ObjectEntry>
+  /** Empty on the last page. */
+  readonly continue: string
+}
+
+const magic = 'k8s\0'
+
+export function isProtobuf(body: Buffer): boolean {
+  return body.toString('latin1', 0, magic.length) === magic
+}
+
+/** Entries are decoded while they are iterated. @throws AppError for a malformed message */
+export function decodeMetadataList(body: Buffer): MetadataPage {
+  const list = (): Message => new Message(body, magic.length, body.length).find(2)
+  return { entries: entriesOf(list()), continue: list().find(1).find(3).text() }
+}
+
+function* entriesOf(list: Message): Generator<ObjectEntry> {
+  // Objects share equal namespaces, label values and label sets, which keeps the index small.
+  const strings = new Map<string, string>()
+  const labelSets = new Map<string, ObjectEntry['labels']>()
+  const intern = (text: string): string => strings.get(text) ?? strings.set(text, text).get(text) ?? text
+  for (let item = list.next(); item !== null; item = list.next()) {
+    if (item.field !== 2) continue
+    const metadata = item.find(1)
+    const pairs: Message[] = []
+    let name = ''
+    let namespace = ''
+    for (let part = metadata.next(); part !== null; part = metadata.next()) {
+      if (part.field === 1) name = part.text()
+      else if (part.field === 3) namespace = part.text()
+      else if (part.field === 11) pairs.push(part)
+    }
+    const labelText = pairs[0]?.textThrough(pairs.at(-1)) ?? ''
+    const labels =
+      labelSets.get(labelText) ??
+      Object.fromEntries(pairs.map(pair => [pair.find(1).text(), intern(pair.find(2).text())]))
+    labelSets.set(labelText, labels)
+    yield { name, namespace: intern(namespace), labels }
+  }
+}
+
+/** A length-delimited field, with a cursor over the fields inside it. */
+class Message {
+  readonly field: number
+  readonly #bytes: Buffer
+  readonly #end: number
+  #position: number
+
+  constructor(bytes: Buffer, start: number, end: number, field = 0) {
+    this.field = field
+    this.#bytes = bytes
+    this.#position = start
+    this.#end = end
+  }
+
+  /** The next length-delimited field. Integer fields are skipped. */
+  next(): Message | null {
+    while (this.#position < this.#end) {
+      const tag = this.#varint()
+      const value = this.#varint()
+      if (tag % 8 === 0) continue
+      const start = this.#position
+      this.#position += value
+      if (tag % 8 !== 2 || this.#position > this.#end) throw malformed()
+      return new Message(this.#bytes, start, this.#position, tag >>> 3)
+    }
+    return null
+  }
+
+  /** Advances to a field. Returns an empty message if the field is absent. */
+  find(field: number): Message {
+    for (let part = this.next(); part !== null; part = this.next()) if (part.field === field) return part
+    return new Message(this.#bytes, 0, 0)
+  }
+
+  text(): string {
+    return this.#bytes.toString('utf8', this.#position, this.#end)
+  }
+
+  /** The raw bytes from here to the end of a later field, for comparison. */
+  textThrough(last: Message = this): string {
+    return this.#bytes.toString('latin1', this.#position, last.#end)
+  }
+
+  #varint(): number {
+    let value = 0
+    for (let factor = 1; this.#position < this.#end && factor < 2 ** 70; factor *= 128) {
+      const byte = this.#bytes[this.#position++] ?? 0
+      value += (byte & 127) * factor
+      if (byte < 128) return value
+    }
+    throw malformed()
+  }
+}
+
+function malformed(): AppError {
+  return new AppError({ kind: 'serverFault', message: 'The API server response is not valid protobuf.' })
+}

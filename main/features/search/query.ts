@@ -1,0 +1,64 @@
+import type { SearchHit } from '#shared/ipc/index.ts'
+import { type LabelSelector, matchesLabels, parseLabelSelector } from '#shared/kube/index.ts'
+import type { ObjectEntry } from './protobuf.ts'
+
+export interface Query {
+  /** Lowercase. Each word must match the object's name, kind or namespace. */
+  readonly words: readonly string[]
+  readonly selector: LabelSelector
+  /** Why the text is invalid. Empty for a valid query. */
+  readonly error: string
+}
+
+/** From best to worst. */
+export const matchTypes: readonly SearchHit['match'][] = ['exact', 'prefix', 'substring', 'label']
+export const noMatch: number = matchTypes.length
+
+const maxWords = 8
+
+/** Splits a text such as `deploy/web tier in (a, b)` into words and a label selector. */
+export function parseQuery(text: string): Query {
+  const compact = text.replace(/\s+/g, ' ').replace(/ ?(,|!=|==?) ?/g, '$1')
+  const terms = compact.match(/(?: (?:not)?in ?\([^)]*\)?|\S)+/g) ?? []
+  const isSelector = (term: string): boolean => /[=(]|^!/.test(term)
+  const words = terms
+    .filter(term => !isSelector(term))
+    .flatMap(term => term.toLowerCase().split('/'))
+    .filter(word => word !== '')
+  const parsed = parseLabelSelector(terms.filter(isSelector).join(','))
+  if (!parsed.ok) return invalid(`Invalid label selector: ${parsed.problem.message}.`)
+  if (words.length > maxWords) return invalid(`A search can have at most ${maxWords} words.`)
+  return { words, selector: parsed.selector, error: '' }
+}
+
+function invalid(error: string): Query {
+  return { words: [], selector: [], error }
+}
+
+/**
+ * Returns a function that rates the objects of one kind: an index into `matchTypes`, or `noMatch`.
+ * Words that name the kind or namespace only narrow the search, so the name or labels must match too.
+ */
+export function matcherFor(
+  { words, selector }: Query,
+  kindNames: readonly string[],
+): (entry: ObjectEntry) => number {
+  const otherWords = words.filter(word => !kindNames.includes(word))
+  return entry => {
+    const name = entry.name.toLowerCase()
+    let match = -1
+    for (const word of otherWords)
+      if (word !== entry.namespace) match = Math.max(match, matchName(name, word))
+    if (match === noMatch || !matchesLabels(selector, entry.labels)) return noMatch
+    if (match >= 0) return match
+    match = selector.length > 0 ? matchTypes.indexOf('label') : noMatch
+    for (const word of words) match = Math.min(match, matchName(name, word))
+    return match
+  }
+}
+
+function matchName(name: string, word: string): number {
+  const position = name.indexOf(word)
+  if (position < 0) return noMatch
+  return position > 0 ? 2 : name.length > word.length ? 1 : 0
+}

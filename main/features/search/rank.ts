@@ -1,0 +1,82 @@
+import type { SearchHit } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import type { EntryGroup } from './kinds.ts'
+import { slicer } from './list.ts'
+import type { ObjectEntry } from './protobuf.ts'
+import { matcherFor, matchTypes, noMatch, type Query } from './query.ts'
+
+export interface SearchSource {
+  readonly context: ContextId
+  readonly groups: readonly EntryGroup[]
+}
+
+export interface Ranking {
+  readonly hits: readonly SearchHit[]
+  readonly total: number
+  /** The kind rank of the first hit if its name matches exactly. Otherwise infinite. */
+  readonly exactRank: number
+}
+
+interface Candidate {
+  readonly match: number
+  readonly sourceOrder: number
+  readonly context: ContextId
+  readonly group: EntryGroup
+  readonly entry: ObjectEntry
+}
+
+/** Finds the best matches, in time slices. Earlier sources win ties. */
+export async function rankMatches(
+  sources: readonly SearchSource[],
+  query: Query,
+  limit: number,
+): Promise<Ranking> {
+  const best: Candidate[] = []
+  /** The last candidate within the limit at the latest sort. Worse candidates are only counted. */
+  let cutoff: Candidate | undefined
+  let total = 0
+  for (const [sourceOrder, { context, groups }] of sources.entries()) {
+    for (const group of groups) {
+      if (slicer.isSpent()) await slicer.pause()
+      const rate = matcherFor(query, group.names)
+      for (const entry of group.entries) {
+        const match = rate(entry)
+        if (match === noMatch) continue
+        total++
+        const candidate = { match, sourceOrder, context, group, entry }
+        if (cutoff !== undefined && compare(candidate, cutoff) >= 0) continue
+        if (best.push(candidate) < 2 * limit) continue
+        best.sort(compare).splice(limit)
+        cutoff = best.at(-1)
+      }
+    }
+  }
+  best.sort(compare).splice(limit)
+  const exactRank = best[0]?.match === 0 ? best[0].group.rank : Number.POSITIVE_INFINITY
+  return { hits: best.map(hitOf), total, exactRank }
+}
+
+function compare(a: Candidate, b: Candidate): number {
+  return (
+    a.match - b.match ||
+    a.group.rank - b.group.rank ||
+    a.sourceOrder - b.sourceOrder ||
+    a.entry.name.length - b.entry.name.length ||
+    compareText(a.entry.name, b.entry.name) ||
+    compareText(a.group.kind, b.group.kind) ||
+    compareText(a.entry.namespace, b.entry.namespace)
+  )
+}
+
+function compareText(a: string, b: string): number {
+  return a === b ? 0 : a < b ? -1 : 1
+}
+
+function hitOf({
+  context,
+  match,
+  group: { resource, kind },
+  entry: { namespace, name },
+}: Candidate): SearchHit {
+  return { context, resource, kind, namespace, name, match: matchTypes[match] ?? 'label' }
+}

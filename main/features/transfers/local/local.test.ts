@@ -1,0 +1,118 @@
+import { execFileSync } from 'node:child_process'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { localPath } from '#main/platform/files/localPath.ts'
+import { localTarget } from './paths.ts'
+import { sizeOfTree, tarOfTree } from './tree.ts'
+
+let home: string
+beforeEach(() => {
+  home = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'home-')))
+  for (const folder of ['.kube', '.config/gatehouse', 'copies'])
+    mkdirSync(path.join(home, folder), { recursive: true })
+  writeFileSync(path.join(home, '.kube/config'), 'kubeconfig')
+  writeFileSync(path.join(home, 'copies/other.kubeconfig'), 'kubeconfig')
+})
+afterEach(() => rmSync(home, { recursive: true, force: true }))
+
+const target = (written: string, name = 'app', mayOverwrite = false) =>
+  localTarget(written, name, {
+    mayOverwrite,
+    places: {
+      home,
+      guarded: () =>
+        ['.kube', '.config/gatehouse', 'copies/other.kubeconfig'].map(each => path.join(home, each)),
+    },
+  })
+
+it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])(
+  '“%s” is no path that can be written to',
+  written => {
+    expect(() => localPath(written, '/home/me')).toThrow('is not an absolute path')
+  },
+)
+
+it('a tilde is the home folder', () => {
+  expect(localPath('~/a', '/home/$&')).toBe(path.normalize('/home/$&/a'))
+  expect(localPath('~', '/home/me')).toBe(path.normalize('/home/me'))
+})
+
+describe('where a copy goes', () => {
+  it('into a folder that is there, under its own name', async () => {
+    expect((await target('~/copies')).file).toBe(path.join(home, 'copies/app'))
+    expect((await target('~/copies/')).file).toBe(path.join(home, 'copies/app'))
+    expect((await target('~/copies/new')).file).toBe(path.join(home, 'copies/new'))
+  })
+
+  it('to no place that is not there, or has something', async () => {
+    await expect(target('~/nothing/new')).rejects.toThrow('does not exist')
+    await expect(target('~/nothing/')).rejects.toThrow('does not exist')
+    await expect(target('~/.kube/config/new')).rejects.toThrow()
+    writeFileSync(path.join(home, 'copies/app'), 'x')
+    await expect(target('~/copies')).rejects.toThrow('already exists')
+    expect((await target('~/copies', 'app', true)).file).toBe(path.join(home, 'copies/app'))
+  })
+
+  it.each([
+    '~/.kube',
+    '~/.kube/config',
+    '~/.KUBE/new',
+    '~/.config/gatehouse/settings.json',
+    '~/copies/other.kubeconfig',
+    '~/kube-link',
+    '~/.config',
+  ])('%s: over no settings and no kubeconfig, whatever is allowed', async written => {
+    symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'), 'junction')
+    mkdirSync(path.join(home, '.KUBE'), { recursive: true })
+    await expect(target(written, written === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
+      'contains Gatehouse settings or a kubeconfig',
+    )
+  })
+})
+
+describe.skipIf(process.platform === 'win32')('a tree as a tar', () => {
+  it('has files, folders and links, and tells of what it leaves out', async () => {
+    const top = path.join(home, 'copies')
+    mkdirSync(path.join(top, 'inner'))
+    writeFileSync(path.join(top, 'inner/file'), 'x'.repeat(100_000))
+    symlinkSync('/etc/passwd', path.join(top, 'link'))
+    execFileSync('mkfifo', [path.join(top, 'pipe')])
+    symlinkSync(top, path.join(home, 'copies-link'))
+    const refused: string[] = []
+    const options = {
+      as: 'copy',
+      signal: new AbortController().signal,
+      onBytes: () => undefined,
+      onEntry: () => undefined,
+      onRefused: (at: string, why: string) => void refused.push(`${at}: ${why}`),
+    }
+    const chunks: Uint8Array[] = []
+    for await (const chunk of tarOfTree(path.join(home, 'copies-link'), options)) chunks.push(chunk)
+    execFileSync('tar', ['xf', '-', '-C', home], { input: Buffer.concat(chunks) })
+    rmSync(path.join(top, 'pipe'))
+    const copy = path.join(home, 'copy')
+    expect(readdirSync(copy, { recursive: true }).sort()).toEqual([
+      'inner',
+      'inner/file',
+      'link',
+      'other.kubeconfig',
+    ])
+    for (const name of ['inner/file', 'other.kubeconfig'])
+      expect(readFileSync(path.join(copy, name), 'utf8')).toBe(readFileSync(path.join(top, name), 'utf8'))
+    expect(readlinkSync(path.join(copy, 'link'))).toBe('/etc/passwd')
+    expect(refused).toEqual(['pipe: Devices, pipes and sockets are not copied.'])
+    expect(await sizeOfTree(top, options.signal)).toBe(100_000 + 'kubeconfig'.length)
+  })
+})

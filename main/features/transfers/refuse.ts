@@ -1,0 +1,34 @@
+import { posix } from 'node:path'
+import { AppError } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** Refuses what takes a running container where there is none, or where nothing may run. @throws AppError */
+export function refuseTransfers(entry: ContextEntry | null, context: ContextId): void {
+  const why = entry === null ? null : whyNot(entry)
+  if (why === null) return
+  const reason = entry?.origin === 'kubeconfig' ? 'ProtectedContext' : 'NoCluster'
+  throw new AppError({ kind: 'invalid', reason, context, resource: 'copy files', message: why })
+}
+
+function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
+  if (origin === 'snapshot') return `Container files are unavailable because ${name} is an offline snapshot.`
+  if (origin === 'sample')
+    return 'Container files are unavailable in the sample cluster, because its Pods are simulated.'
+  if (writeBlock !== undefined) return writeBlock
+  return isProtected
+    ? `Listing and copying files runs commands in the container, which is blocked because ${name} is read-only. Allow writes in Settings.`
+    : null
+}
+
+/** A path in a container, without what leads back and forth. @throws AppError `invalid` for a relative one */
+export function containerPath(written: string): string {
+  if (written.startsWith('/') && !written.includes('\0')) {
+    const normal = posix.normalize(written)
+    return normal.length > 1 && normal.endsWith('/') ? normal.slice(0, -1) : normal
+  }
+  throw new AppError({
+    kind: 'invalid',
+    message: `“${written}” is not an absolute path. Start it with /, as in /etc/hosts.`,
+  })
+}

@@ -1,0 +1,38 @@
+import { expect, test, vi } from 'vitest'
+import type { Impact } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { impactHandlers } from './impact.ts'
+
+test('closes the open streams if a later predictor throws', () => {
+  const close = vi.fn()
+  const handlers = impactHandlers(
+    { changesOf: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
+    [
+      () => ({ take: () => undefined, update: () => undefined, close }),
+      () => null,
+      () => {
+        throw new Error('The context is closed.')
+      },
+    ],
+  )
+  expect(() => handlers['impact.ofPlan']({ plan: 'p', steps: [0] }, () => undefined)).toThrow(
+    'context is closed',
+  )
+  expect(close).toHaveBeenCalledOnce()
+})
+
+test.each<[Impact['state'][], Impact['state']]>([
+  [['pending', 'none'], 'pending'],
+  [['pending', 'done'], 'running'],
+  [['none', 'done'], 'done'],
+])('combines the states %j into %s', (states, expected) => {
+  const handlers = impactHandlers(
+    { changesOf: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
+    states.map(state => () => ({
+      take: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),
+      update: () => undefined,
+      close: () => undefined,
+    })),
+  )
+  expect(handlers['impact.ofPlan']({ plan: 'p', steps: [0] }, () => undefined).take()?.state).toBe(expected)
+})

@@ -1,0 +1,74 @@
+import type { HandlersOf, Impact, ImpactEffect, OpenState } from '#shared/ipc/index.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import type { Writes } from './types.ts'
+
+/** Predicts one kind of impact. Returns null for changes that do not concern it. */
+type ImpactPredictor = (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> | null
+
+const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning', 'unknown', 'info']
+
+/** Combines the predictions for a plan into one stream. */
+export function impactHandlers(
+  { changesOf }: Pick<Writes, 'changesOf'>,
+  predictors: readonly ImpactPredictor[],
+): HandlersOf<'impact'> {
+  return {
+    'impact.ofPlan': ({ plan, steps }, notify) => {
+      const planned = changesOf(plan, steps)
+      const streams = openAll(predictors, planned, notify)
+      let latest: readonly (Impact | undefined)[] = []
+      return {
+        take() {
+          const taken = streams.map(stream => stream.take())
+          if (taken.every(impact => impact === undefined)) return undefined
+          latest = taken.map((impact, index) => impact ?? latest[index])
+          return combined(latest)
+        },
+        update: () => undefined,
+        close() {
+          for (const stream of streams) stream.close()
+        },
+      }
+    },
+  }
+}
+
+/** If a predictor throws, closes the streams that are already open. */
+function openAll(
+  predictors: readonly ImpactPredictor[],
+  planned: PlannedChanges,
+  notify: () => void,
+): readonly OpenState<unknown, Impact>[] {
+  const streams: OpenState<unknown, Impact>[] = []
+  try {
+    for (const predict of predictors) {
+      const stream = predict(planned, notify)
+      if (stream !== null) streams.push(stream)
+    }
+    return streams
+  } catch (error) {
+    for (const stream of streams) stream.close()
+    throw error
+  }
+}
+
+function combined(all: readonly (Impact | undefined)[]): Impact {
+  const parts = all.filter(part => part !== undefined)
+  const states = new Set(all.map(part => part?.state ?? 'running'))
+  return {
+    state: combinedState(states),
+    checked: parts.reduce((sum, { checked }) => sum + checked, 0),
+    total: parts.reduce((sum, { total }) => sum + total, 0),
+    effects: parts
+      .flatMap(({ effects }) => effects)
+      .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),
+    gaps: [...new Set(parts.flatMap(({ gaps }) => gaps))],
+    assumptions: parts.flatMap(({ assumptions }) => assumptions),
+  }
+}
+
+function combinedState(states: ReadonlySet<Impact['state']>): Impact['state'] {
+  if (states.has('running')) return 'running'
+  if (states.has('pending')) return states.has('done') ? 'running' : 'pending'
+  return states.has('done') ? 'done' : 'none'
+}

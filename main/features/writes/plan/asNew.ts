@@ -1,0 +1,21 @@
+import { withoutServerFields } from '#shared/diff/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { valueAt, withoutValue } from './fields.ts'
+
+const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
+/** What the server made of the UID of a Job, and refuses in a new one. */
+const ofJob = [
+  ['spec', 'selector'],
+  ...['controller-uid', 'batch.kubernetes.io/controller-uid'].flatMap(label => [
+    ['metadata', 'labels', label],
+    ['spec', 'template', 'metadata', 'labels', label],
+  ]),
+]
+
+/** An object that was stored, without what keeps it from being created once more. */
+export function asNew(object: KubeObject): KubeObject {
+  const isJob = object.apiVersion === 'batch/v1' && object.kind === 'Job'
+  const isGenerated = isJob && valueAt(object, ['spec', 'manualSelector']) !== true
+  const stale = [...ofDeletion, ...(isGenerated ? ofJob : [])]
+  return stale.reduce<unknown>(withoutValue, withoutServerFields(object)) as KubeObject
+}

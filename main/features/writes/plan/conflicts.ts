@@ -1,0 +1,63 @@
+import { kubectlManager, lastAppliedPath } from '#shared/apiserver/apply/kubectl.ts'
+import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
+import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import type { FieldConflict } from '#shared/ipc/index.ts'
+import { formatPath, type KubeObject } from '#shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
+import { parseServerPath, valueAt } from './fields.ts'
+import { ownManager } from './place.ts'
+import { shownValue } from './shown.ts'
+
+/** As the server words it: structured-merge-diff, merge/conflict.go, and apiserver, fieldmanager/internal/conflict.go. */
+const conflictForm = /^(.*): conflict with ("(?:[^"\\]|\\.)*")/
+
+/** A rollout updates a workload's status many times in a row, and each update can cause a version conflict. */
+export const maxVersionRetries = 20
+
+/** Whether the object changed after it was read. Field ownership conflicts have causes; these do not. */
+export function isVersionConflict(error: unknown): boolean {
+  return (
+    isAppError(error) &&
+    error.body.status === 409 &&
+    error.body.reason === 'Conflict' &&
+    !error.body.causes?.length
+  )
+}
+
+/** Where an apply met other managers; empty for every other error. Both objects as they may be shown. */
+export function conflictsOf(
+  error: AppErrorBody,
+  mine: unknown,
+  theirs: KubeObject | null,
+): readonly FieldConflict[] {
+  if (error.status !== 409) return []
+  const found = new Map<string, FieldConflict>()
+  for (const cause of error.causes ?? []) {
+    const [, place = '', quoted = '""'] = conflictForm.exec(cause) ?? []
+    if (place === '') continue
+    const path = parseServerPath(place, [mine, theirs])
+    const field = formatPath(path)
+    const managers = [...(found.get(field)?.managers ?? []), String(JSON.parse(quoted))]
+    found.set(field, { path, field, managers: [...new Set(managers)], ...sides(mine, theirs, path) })
+  }
+  return [...found.values()]
+}
+
+/** Whether a conflict needs no decision: it is with the writer's own earlier writes, or about kubectl's annotation. */
+export function isOwnConflict({ query }: PlannedRequest, { path, managers }: ApplyConflict): boolean {
+  const writer = query?.fieldManager
+  return (
+    formatPath(path) === formatPath(lastAppliedPath) ||
+    managers.every(manager => manager === writer || (writer === kubectlManager && manager === ownManager))
+  )
+}
+
+/** What both have at a place, as text. */
+export function sides(
+  mine: unknown,
+  theirs: unknown,
+  path: FieldConflict['path'],
+): Pick<FieldConflict, 'mine' | 'theirs'> {
+  const [own, other] = [mine, theirs].map(value => shownValue(valueAt(value, path)))
+  return { ...(own === undefined ? {} : { mine: own }), ...(other === undefined ? {} : { theirs: other }) }
+}

@@ -1,0 +1,24 @@
+import type { Consequence } from '#shared/ipc/index.ts'
+import type { PlannedStep } from './step.ts'
+
+export type Effect = Pick<Consequence, 'severity' | 'text'>
+
+const maxRefs = 20
+
+/** Collects the effects of all steps that will be sent, listing each text once with the objects it concerns. */
+export function groupEffects(
+  steps: readonly PlannedStep[],
+  effectsOf: (step: PlannedStep) => readonly Effect[],
+): readonly Consequence[] {
+  const all = steps.flatMap(planned => {
+    const { kind, ref, problem, isUnchanged, isOwnershipOnly } = planned.step
+    if (ref === null || problem !== undefined || isUnchanged || isOwnershipOnly) return []
+    return effectsOf(planned).map(effect => ({ ...effect, target: { kind, ref } }))
+  })
+  return [...Map.groupBy(all, ({ text }) => text)].map(([text, group]) => ({
+    severity: group[0]?.severity ?? 'info',
+    text,
+    refs: group.slice(0, maxRefs).map(({ target }) => target),
+    total: group.length,
+  }))
+}

@@ -1,0 +1,105 @@
+import { kubectlManager, lastAppliedOf, lastAppliedPath } from '#shared/apiserver/apply/kubectl.ts'
+import {
+  formatPath,
+  formatPointer,
+  isMapping,
+  type KubeObject,
+  textsAt,
+  tryParseExact,
+} from '#shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
+import { isSame } from './changes.ts'
+import { valueAt, withValue } from './fields.ts'
+import { applyBody, applyType, jsonPatchType } from './place.ts'
+import { changedSince } from './update.ts'
+
+/** Whether the API server will copy the request body into the last-applied annotation. */
+export function replacesLastApplied(
+  { contentType, query }: PlannedRequest,
+  live: KubeObject | null,
+): boolean {
+  return (
+    contentType === applyType &&
+    query?.fieldManager === kubectlManager &&
+    valueAt(live, lastAppliedPath) !== undefined
+  )
+}
+
+/**
+ * Extends a write of a Secret so that replaced and removed values also leave the last-applied annotation. The
+ * annotation itself stays, because `kubectl apply` needs it to remove keys. Returns the same request if the
+ * annotation needs no change.
+ * @param result the Secret as the request would leave it
+ */
+export function withoutOldSecretValues(
+  request: PlannedRequest,
+  live: KubeObject | null,
+  result: KubeObject,
+): PlannedRequest {
+  const { body, contentType, renewed } = request
+  const manifest = lastAppliedOf(result)
+  if (manifest === null || typeof body !== 'string' || !isExtensible(body)) return request
+  if (replacesLastApplied(request, live)) return request
+  if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
+  const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
+  if (annotation === JSON.stringify(manifest)) return request
+  const extend = (text: string): string => {
+    const value = tryParseExact(text)
+    return applyBody(
+      contentType === jsonPatchType && Array.isArray(value)
+        ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
+        : withValue(value, lastAppliedPath, annotation),
+    )
+  }
+  return {
+    ...request,
+    // A predicted preview finds no conflicts, so the apply has to take the annotation explicitly.
+    ...(request.preview && {
+      takes: [...(request.takes ?? []), formatPath(lastAppliedPath)],
+      query: { ...request.query, force: true },
+    }),
+    body: extend(body),
+    renewed: current => {
+      if (!isSame(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))
+        throw changedSince([lastAppliedPath])
+      return extend(renewed?.(current) ?? body)
+    },
+  }
+}
+
+function isExtensible(body: string): boolean {
+  const value = tryParseExact(body)
+  return isMapping(value) || Array.isArray(value)
+}
+
+function withCurrentValues(manifest: object, data: Readonly<Record<string, string>>): object {
+  const current = (field: string, encoding: 'base64' | 'utf8'): object | undefined => {
+    const old = textsAt(manifest, field)
+    if (old === null) return undefined
+    const keys = Object.keys(old).filter(key => Object.hasOwn(data, key))
+    return Object.fromEntries(
+      keys.map(key => [key, Buffer.from(data[key] ?? '', 'base64').toString(encoding)]),
+    )
+  }
+  return { ...manifest, data: current('data', 'base64'), stringData: current('stringData', 'utf8') }
+}
+
+/** The annotation and data that a write would give a Secret, for when no dry run is available. */
+export function expectedSecret(
+  { method, contentType }: PlannedRequest,
+  live: KubeObject,
+  intent: unknown,
+): KubeObject {
+  const isWhole = method === 'PUT' || contentType === jsonPatchType
+  const encoded = Object.entries(textsAt(intent, 'stringData') ?? {}).map(([key, value]) => [
+    key,
+    Buffer.from(value).toString('base64'),
+  ])
+  const data = {
+    ...(isWhole ? {} : textsAt(live, 'data')),
+    ...textsAt(intent, 'data'),
+    ...Object.fromEntries(encoded),
+  }
+  const annotation = valueAt(isWhole ? intent : live, lastAppliedPath)
+  return withValue({ ...live, data }, lastAppliedPath, annotation) as KubeObject
+}

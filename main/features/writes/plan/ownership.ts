@@ -1,0 +1,33 @@
+import type { KubeObject } from '#shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
+import { jsonPatchType } from './place.ts'
+
+/** Turns a request into a patch of `managedFields` alone. `reassign` runs again on the latest object before sending. */
+export function ownershipPatch(
+  request: PlannedRequest,
+  live: KubeObject,
+  reassign: (current: KubeObject) => KubeObject,
+): PlannedRequest {
+  const bodyFor = (current: KubeObject): string => {
+    const { managedFields = [], resourceVersion } = reassign(current).metadata
+    return JSON.stringify([
+      // The API server ignores an empty list. One empty entry clears the field.
+      {
+        op: 'replace',
+        path: '/metadata/managedFields',
+        value: managedFields.length > 0 ? managedFields : [{}],
+      },
+      { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
+    ])
+  }
+  return {
+    ...request,
+    method: 'PATCH',
+    contentType: jsonPatchType,
+    body: bodyFor(live),
+    renewed: bodyFor,
+    isOwnershipOnly: true,
+    undo: 'none',
+    noUndo: 'This request changed only field ownership.',
+  }
+}

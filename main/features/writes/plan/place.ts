@@ -1,0 +1,47 @@
+import { isMapping, type ObjectRef, type Resource, tryParseExact } from '#shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
+
+/** The field manager under which Gatehouse writes. */
+export const ownManager = 'gatehouse'
+export const applyType = 'application/apply-patch+yaml'
+export const jsonPatchType = 'application/json-patch+json'
+
+/** JSON for an apply. The API server parses it as YAML, which rejects or folds some characters that JSON allows. */
+export function applyBody(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}
+
+/** `Deployment shop/web`, `Node a`. */
+export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
+  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+}
+
+/** Where the path of a request leads. */
+export interface RequestPlace extends Resource {
+  /** Empty: cluster-scoped, or all namespaces. */
+  readonly namespace: string
+  /** Empty: the collection. */
+  readonly name: string
+  readonly subresource: string
+}
+
+/** Null for what is no resource. Paths of plans are made by `resourcePath`: each segment is encoded once. */
+export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestPlace | null {
+  const [root, ...segments] = path.slice(1).split('/').map(decodeURIComponent)
+  if (root !== 'api' && root !== 'apis') return null
+  const [group = '', version = '', ...rest] = root === 'api' ? ['', ...segments] : segments
+  const [first, second = '', third] = rest
+  const isInside = first === 'namespaces' && third !== undefined && third !== 'status' && third !== 'finalize'
+  const [resource, name = '', ...below] = isInside ? rest.slice(2) : rest
+  if (resource === undefined) return null
+  return { group, version, resource, namespace: isInside ? second : '', name, subresource: below.join('/') }
+}
+
+/** The body as an object; null for one that is none. */
+export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
+  const value = typeof body === 'string' ? tryParseExact(body) : null
+  return isMapping(value) ? value : null
+}

@@ -1,0 +1,64 @@
+import { kubectlManager, lastAppliedOf } from '#shared/apiserver/apply/kubectl.ts'
+import { appliedFields, managersOf } from '#shared/apiserver/apply/owners.ts'
+import { type ManagedBy, managedBy } from '#shared/kinds/index.ts'
+import { type FieldPath, formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { placeOfRequest } from './place.ts'
+import type { PlannedStep } from './step.ts'
+
+/** Commands that fail on a field conflict, by field manager. Argo CD and Flux force their applies. */
+const applyCommands = { helm: 'helm upgrade', [kubectlManager]: 'kubectl apply --server-side' }
+const maxFields = 3
+
+/** How a write affects the next run of kubectl, Helm, Argo CD or Flux on the object. */
+export function toolWarnings(planned: PlannedStep): readonly string[] {
+  const { request, live, result, parent } = planned
+  const object = placeOfRequest(request)?.subresource === '' ? live : parent
+  if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
+  const owner = managedBy(object)
+  const losesAnnotation =
+    live !== null && result !== null && lastAppliedOf(live) !== null && lastAppliedOf(result) === null
+  const conflicts = conflictWarnings(planned, object)
+  return [
+    ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
+    ...(losesAnnotation
+      ? [
+          'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.',
+        ]
+      : []),
+  ]
+}
+
+function ownerWarnings(
+  { tool, kind, name }: ManagedBy,
+  isDeletion: boolean,
+  conflicts: readonly string[],
+): readonly string[] {
+  const owner = name === '' ? tool : `${tool} ${kind} ${name}`
+  const run = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
+  if (isDeletion) return [`Managed by ${owner}. The next ${run} may recreate the object.`]
+  if (tool === 'Helm' && conflicts.length > 0)
+    return conflicts.map(conflict => `Managed by ${owner}. ${conflict}`)
+  return [`Managed by ${owner}. The next ${run} may revert this change.`, ...conflicts]
+}
+
+function conflictWarnings(
+  { request, step, result, parent }: PlannedStep,
+  object: KubeObject,
+): readonly string[] {
+  const writer = String(request.query?.fieldManager)
+  const commands = Object.entries(applyCommands).filter(([manager]) => manager !== writer)
+  return commands.flatMap(([manager, command]) => {
+    const applied = appliedFields(object, manager)
+    if (applied.length === 0) return []
+    const managersAfter = managersOf(result ?? object)
+    const isTaken = (path: FieldPath): boolean => {
+      if (parent !== null) return formatPath(path) === 'spec.replicas'
+      if (result === null) return step.conflicts.some(({ field }) => field === formatPath(path))
+      return managersAfter(path).includes(writer)
+    }
+    const fields = applied.filter(isTaken).map(formatPath)
+    if (fields.length === 0) return []
+    const more = fields.length > maxFields ? ` and ${fields.length - maxFields} more` : ''
+    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
+  })
+}

@@ -1,0 +1,29 @@
+import { maxFallbackNamespaces, type Sources } from '#main/cluster/live/index.ts'
+import { gapOf, itemsOf } from '#shared/kube/index.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+
+/**
+ * If a cluster-wide list is forbidden, waits for the lists of the namespaces that the plan changes.
+ * The general fallback finds readable namespaces only after the first result, and may miss these.
+ */
+export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges): Sources {
+  const changed = new Set(changes.flatMap(({ before, after }) => (before ?? after)?.metadata.namespace || []))
+  const namespaces = [...changed].slice(0, maxFallbackNamespaces)
+  return {
+    ...sources,
+    readKind(group, kind, options = {}) {
+      const all = sources.readKind(group, kind, options)
+      const partial = gapOf(all)
+      if (partial === null || !options.allowPartial || options.namespace) return all
+      const info = sources.served.resources.find(each => each.group === group && each.kind === kind)
+      if (!info?.namespaced) return all
+      const parts = namespaces.map(namespace => sources.readKind(group, kind, { ...options, namespace }))
+      if (parts.some(({ state }) => state === 'loading')) return { state: 'loading' }
+      const known = [all, ...parts].filter(part => part.state === 'known')
+      if (known.length === 0) return all
+      const others = itemsOf(all).filter(({ metadata }) => !namespaces.includes(metadata.namespace ?? ''))
+      const staleSince = known.find(part => part.staleSince !== null)?.staleSince ?? null
+      return { state: 'known', items: [...others, ...parts.flatMap(itemsOf)], staleSince, partial }
+    },
+  }
+}

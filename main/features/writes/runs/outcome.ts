@@ -1,0 +1,151 @@
+import { createHash } from 'node:crypto'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type FieldPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { valueAt } from '../plan/fields.ts'
+import { bodyOf, placeOfRequest } from '../plan/place.ts'
+import type { PlannedStep } from '../plan/step.ts'
+import type { PlannedRequest } from '../types.ts'
+
+/** What became of a write whose answer was lost. */
+export interface Outcome {
+  readonly state: 'done' | 'notDone' | 'unknown'
+  /** In a sentence. */
+  readonly text: string
+  /** The object as it was read, where it was done. */
+  readonly object?: KubeObject | null
+}
+
+/** A field that a write changes, with digests of its value before and after. */
+export interface Mark {
+  readonly path: FieldPath
+  readonly before: string
+  readonly after: string
+}
+
+/** What tells a write by its values. Managers do not suffice: their times are in seconds, and a removal leaves none. */
+export function marksOf({ step, live, result }: PlannedStep): readonly Mark[] {
+  return step.changes
+    .filter(({ cause }) => cause.by === 'mine')
+    .map(({ path }) => ({ path, before: digestAt(live, path), after: digestAt(result, path) }))
+}
+
+export function digestAt(object: unknown, path: FieldPath): string {
+  return createHash('sha256')
+    .update(JSON.stringify([valueAt(object, path)]))
+    .digest('base64')
+}
+
+/** Whether a write may have been carried out all the same: nobody said that it was not. */
+export function mayBeDone(error: AppErrorBody): boolean {
+  if (error.kind === 'unreachable') return !isNeverSent(error)
+  if (error.kind === 'cancelled') return true
+  // Admission comes before the storage: what it could not decide on was not stored.
+  return error.kind === 'serverFault' && !/failed calling webhook/.test(error.message)
+}
+
+/** The connection was never made, so that nothing can have left. */
+function isNeverSent({ reason = '' }: AppErrorBody): boolean {
+  return /^(?:ENOTFOUND|EAI_|ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT|CERT_|ERR_TLS|DEPTH_ZERO|SELF_SIGNED|UNABLE_TO)/.test(
+    reason,
+  )
+}
+
+/** Whether reading the object can tell what became of a request at all. */
+export function canBeFoundOut(request: PlannedRequest): boolean {
+  if (request.ref === null || request.method === 'GET') return false
+  const subresource = placeOfRequest(request)?.subresource ?? ''
+  return subresource !== 'token' && !subresource.startsWith('proxy')
+}
+
+/**
+ * What an object tells of a write that was sent to it. What it cannot tell is unknown, never guessed.
+ * @param before as it was last seen before sending
+ * @param now as it is; null: not there
+ */
+export function outcomeOf(
+  request: PlannedRequest,
+  before: KubeObject | null,
+  now: KubeObject | null,
+  marks: readonly Mark[],
+): Outcome {
+  const subresource = placeOfRequest(request)?.subresource ?? ''
+  if (request.method === 'DELETE' || subresource === 'eviction') return ofDeletion(before, now)
+  if (now === null) return ofAbsent(before)
+  if (before !== null && before.metadata.uid !== now.metadata.uid)
+    return {
+      state: 'unknown',
+      text: 'The result is unknown because the object was recreated in the meantime.',
+    }
+  if (before !== null && before.metadata.resourceVersion === now.metadata.resourceVersion)
+    return { state: 'notDone', text: 'The change was not applied: the object is unchanged.' }
+  if (subresource === 'binding') return ofBinding(request, now)
+  return ofFields(request, before, now, marks)
+}
+
+function ofDeletion(before: KubeObject | null, now: KubeObject | null): Outcome {
+  if (now === null) return { state: 'done', text: 'The object was deleted.' }
+  if (before !== null && before.metadata.uid !== now.metadata.uid)
+    return { state: 'done', text: 'The object was deleted, and a new object with the same name exists.' }
+  if (now.metadata.deletionTimestamp === undefined)
+    return { state: 'notDone', text: 'The object still exists and is not being deleted.' }
+  return before?.metadata.deletionTimestamp === undefined
+    ? { state: 'done', text: 'The object is being deleted.' }
+    : { state: 'unknown', text: 'The object was already being deleted before the request.' }
+}
+
+function ofAbsent(before: KubeObject | null): Outcome {
+  return before === null
+    ? { state: 'notDone', text: 'The change was not applied: the object does not exist.' }
+    : {
+        state: 'unknown',
+        text: 'The result is unknown because the object was deleted in the meantime.',
+      }
+}
+
+function ofBinding(request: PlannedRequest, now: KubeObject): Outcome {
+  const target = bodyOf(request)?.target
+  const node = isMapping(target) ? target.name : undefined
+  const bound = isMapping(now.spec) ? now.spec.nodeName : undefined
+  if (bound === node) return { state: 'done', text: `The Pod is bound to node ${String(node)}.` }
+  return { state: 'notDone', text: 'The Pod is not bound to the requested node.' }
+}
+
+function ofFields(
+  request: PlannedRequest,
+  before: KubeObject | null,
+  now: KubeObject,
+  marks: readonly Mark[],
+): Outcome {
+  const manager = String(request.query?.fieldManager ?? '')
+  const isAs = (side: 'before' | 'after'): boolean =>
+    marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
+  if (!isAs('before') && lastWrite(now, manager) > lastWrite(before, manager))
+    return { state: 'done', text: `The change was applied: managedFields shows an update by ${manager}.` }
+  if (before === null && manager !== '' && (now.metadata.managedFields ?? []).length > 0)
+    return {
+      state: 'notDone',
+      text: 'The change was not applied: another client created an object with this name.',
+    }
+  if (isAs('after'))
+    return { state: 'done', text: 'The change was applied: the object has the requested values.' }
+  if (isAs('before'))
+    return {
+      state: 'notDone',
+      text: 'The change was not applied: the fields still have their previous values.',
+    }
+  return {
+    state: 'unknown',
+    text: 'The result is unknown because another client changed the object in the meantime.',
+  }
+}
+
+/** When a manager wrote last, as the object tells it; empty for never. */
+function lastWrite(object: KubeObject | null, manager: string): string {
+  const entries = (object?.metadata.managedFields ?? []).filter(entry => entry.manager === manager)
+  return (
+    entries
+      .map(({ time = '' }) => time)
+      .sort()
+      .at(-1) ?? ''
+  )
+}

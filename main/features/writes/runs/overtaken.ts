@@ -1,0 +1,72 @@
+import { isAppliedBy, managersOf } from '#shared/apiserver/apply/owners.ts'
+import { changesOf, compare, withoutServerFields } from '#shared/diff/index.ts'
+import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isWithin } from '../plan/changes.ts'
+import { valueAt } from '../plan/fields.ts'
+import { applyBody, applyType, bodyOf } from '../plan/place.ts'
+import type { PlannedStep } from '../plan/step.ts'
+import { changedSince } from '../plan/update.ts'
+
+/**
+ * Refuses what would overwrite a value that nobody was shown: of the fields that the plan sets, one is neither
+ * as it was then nor as it is wanted. A forced apply would take it without a word, and so would a patch.
+ * @param before the object as it is right before sending
+ * @throws AppError `conflict`
+ */
+export function refuseOvertaken(
+  { step, request, live, result }: PlannedStep,
+  before: KubeObject | null,
+): void {
+  if (request.method !== 'PATCH' && request.method !== 'PUT') return
+  // An apply would make a new object of the few fields that were edited.
+  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw changedSince([])
+  if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
+  const applied = request.contentType === applyType ? bodyOf(request) : null
+  const overtaken = [
+    ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
+    ...(applied === null || live === null ? [] : changedOf(applied, request, live, before)),
+  ].filter(path => {
+    const now = valueAt(before, path)
+    return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result ?? applied, path))
+  })
+  if (overtaken.length > 0) throw changedSince(overtaken)
+}
+
+/**
+ * An apply also sets what its review showed as unchanged, takes a field with all that is in it, and removes what a
+ * colleague has applied since under the same manager.
+ */
+function changedOf(
+  applied: unknown,
+  { takes = [], query }: PlannedStep['request'],
+  live: KubeObject,
+  now: KubeObject,
+): readonly FieldPath[] {
+  const managedFields = (now.metadata.managedFields ?? []).filter(entry =>
+    isAppliedBy(entry, String(query?.fieldManager)),
+  )
+  const appliersOf = managersOf({ ...now, metadata: { ...now.metadata, managedFields } })
+  return changesOf(compare(withoutServerFields(live), withoutServerFields(now)))
+    .map(({ path }) => path)
+    .filter(
+      path =>
+        valueAt(applied, path) !== undefined ||
+        appliersOf(path).length > 0 ||
+        takes.some(field => isWithin(formatPath(path), field)),
+    )
+}
+
+/**
+ * The body of an apply that the server takes only for the object as it was read: what is checked right before
+ * sending must still hold when the server writes. Null where the body is no object.
+ */
+export function boundTo(body: string, { metadata }: KubeObject, by: Binding): string | null {
+  const applied = bodyOf({ body })
+  if (!isMapping(applied?.metadata)) return null
+  return applyBody({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
+}
+
+/** This very version of the object, or any version of it. */
+export type Binding = 'resourceVersion' | 'uid'
+
+const isSame = (one: unknown, other: unknown): boolean => compare(one, other).type === 'same'

@@ -1,0 +1,34 @@
+import { AppError } from '#shared/errors/index.ts'
+import type { Plan } from '#shared/ipc/index.ts'
+import type { Drafts } from '../drafts/drafts.ts'
+import type { Plans } from '../plan/plans.ts'
+import { type LiveRun, leftOf } from './live.ts'
+
+/**
+ * What is left of a run, planned from its beginning: bodies, refusals and consequences of the first plan were
+ * worked out for a cluster that has moved on. @throws AppError
+ */
+export async function planRetry(
+  run: LiveRun,
+  plans: Plans,
+  drafts: Drafts,
+  signal: AbortSignal,
+): Promise<Plan> {
+  const retries = run.state.get()
+  if (!retries.canResume) throw new AppError({ kind: 'invalid', message: 'There are no requests to retry.' })
+  const { wanted, draft, draftText } = run.plan
+  const isOpen = draft !== null && drafts.summaries.get().some(({ id }) => id === draft)
+  if (isOpen && drafts.find(draft).text !== draftText) {
+    const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
+    throw new AppError({ kind: 'conflict', reason: 'DraftChanged', message })
+  }
+  const origins = new Set(leftOf(retries).flatMap(({ index }) => wanted.requests[index]?.origin ?? []))
+  const replanned = (await wanted.again?.(origins, signal)) ?? wanted
+  const { skipped, unknown } = retries.counts
+  const endsDraft = skipped + unknown === 0 && isOpen
+  return plans.make(retries.context, replanned, signal, {
+    retries,
+    draft: endsDraft ? draft : null,
+    draftText,
+  })
+}

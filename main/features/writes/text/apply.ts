@@ -1,0 +1,157 @@
+import { isDeepStrictEqual } from 'node:util'
+import {
+  isAppliedByKubectl,
+  kubectlManager,
+  lastAppliedOf,
+  lastAppliedPath,
+  migrateToServerSide,
+} from '#shared/apiserver/apply/kubectl.ts'
+import { appliedFields, released, retainedFields } from '#shared/apiserver/apply/owners.ts'
+import { type ApplyConflict, predictApply } from '#shared/apiserver/apply/predict.ts'
+import { withoutServerFields } from '#shared/diff/index.ts'
+import type { WriteMethod } from '#shared/ipc/index.ts'
+import {
+  type FieldPath,
+  formatPath,
+  formatPointer,
+  type KubeObject,
+  withoutManagedFields,
+} from '#shared/kube/index.ts'
+import { isOwnConflict } from '../plan/conflicts.ts'
+import { valueAt, withoutValue } from '../plan/fields.ts'
+import { ownershipPatch } from '../plan/ownership.ts'
+import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/place.ts'
+import { updateTo } from '../plan/update.ts'
+import type { PlannedRequest } from '../types.ts'
+import type { Document } from './types.ts'
+
+type Apply = Extract<WriteMethod, { type: 'apply' }>
+
+/** The server-side apply of one object, preceded by a change of field ownership where one is needed. */
+export function applyRequests(
+  document: Document,
+  method: Apply,
+  base: PlannedRequest,
+  name: string,
+): readonly PlannedRequest[] {
+  const { live, edit, shape, release } = document
+  const { force } = method
+  const manager = managerFor(document, method)
+  const update = { ...base, query: { ...base.query, fieldManager: manager } }
+  const applied = edit?.applied ?? manifestOf(document, manager)
+  const apply = { ...update, method: 'PATCH', contentType: applyType, body: applyBody(applied) } as const
+  if (live === null) return [{ ...apply, force }]
+
+  const reassign = (current: KubeObject): KubeObject =>
+    released(
+      edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
+      manager,
+      release,
+    )
+  const reassigned = reassign(live)
+  const title = release.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
+  const first = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
+  const after = [...first.keys()]
+  if (edit?.applied === null) {
+    const put = { ...update, ...updateTo(edit.wanted, live, shape), title: `update ${name}`, after }
+    return [...first, { ...put, isAlwaysSent: first.length > 0, ...withConflicts(edit.conflicts, force) }]
+  }
+  const warnings = edit === null ? retentionWarnings(document, reassigned, manager) : []
+  if (first.length === 0) return [{ ...apply, force, warnings }]
+
+  const prediction = { applied, manager, shape, now: '' }
+  const { conflicts } = predictApply({ ...prediction, live: reassigned, force: false })
+  const takes = conflicts.map(({ path }) => formatPath(path))
+  const second: PlannedRequest = {
+    ...apply,
+    ...withConflicts(
+      conflicts.filter(conflict => !isOwnConflict(apply, conflict)),
+      force,
+    ),
+    ...(takes.length === 0 ? {} : { takes, query: { ...apply.query, force: true } }),
+    after,
+    warnings,
+    // The preview shows values only, but the apply also changes ownership and the annotation.
+    isAlwaysSent: release.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
+    // A dry run cannot see the first step, so preview the predicted result of both.
+    preview: current => ({
+      ...apply,
+      contentType: jsonPatchType,
+      body: replacingPatch(
+        current,
+        predictApply({ ...prediction, live: reassign(current), force: true }).object,
+      ),
+    }),
+  }
+  return second.problem === undefined ? [...first, second] : [{ ...second, after: [] }]
+}
+
+/** The manifest to send, without the fields left to others and the bookkeeping of `kubectl get -o yaml`. */
+function manifestOf({ object, live, left }: Document, manager: string): KubeObject {
+  const omitted = [...left, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
+  // A migration would outdate the version, and the annotation must not record it. A stale one stays and is rejected.
+  if (
+    live !== null &&
+    isAppliedByKubectl(live) &&
+    object.metadata.resourceVersion === live.metadata.resourceVersion
+  )
+    omitted.push(['metadata', 'resourceVersion'])
+  return omitted.reduce<unknown>(withoutValue, object) as KubeObject
+}
+
+/** Names the fields that were dropped from the manifest but that the apply does not remove. */
+function retentionWarnings(
+  { object, shape }: Document,
+  live: KubeObject,
+  manager: string,
+): readonly string[] {
+  const shared = retainedFields(live, object, manager, shape).map(
+    ({ path, managers }) =>
+      `${formatPath(path)} is not in the manifest, but will not be removed because it is also managed by ${managers.join(', ')}.`,
+  )
+  if (object.kind !== 'Secret') return shared
+  const has = (secret: KubeObject, key: FieldPath): boolean =>
+    ['data', 'stringData'].some(field => valueAt(secret, [field, ...key]) !== undefined)
+  const keys = appliedFields(live, manager)
+    .filter(([field, ...key]) => field === 'stringData' && has(live, key) && !has(object, key))
+    .map(
+      path =>
+        `${formatPath(path)} is not in the manifest, but will stay in the Secret. Server-side apply cannot remove keys that were set with stringData. Edit the Secret to remove the key.`,
+    )
+  return [...shared, ...keys]
+}
+
+function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
+  const last = lastAppliedOf(live)
+  return (
+    last !== null && isDeepStrictEqual(withoutServerFields(last as KubeObject), withoutServerFields(manifest))
+  )
+}
+
+/** A manifest for an object that kubectl applied is applied as kubectl, so that the two tools can take turns. */
+function managerFor({ live, edit }: Document, { manager, isManagerExplicit }: Apply): string {
+  const isDefault = manager === ownManager && isManagerExplicit !== true
+  return isDefault && edit === null && live !== null && isAppliedByKubectl(live) ? kubectlManager : manager
+}
+
+/** A JSON patch that replaces the whole object. Unlike a PUT, it needs no more permissions than the apply. */
+function replacingPatch(current: KubeObject, next: KubeObject): string {
+  const removed = Object.keys(current).filter(key => !Object.hasOwn(next, key))
+  return JSON.stringify([
+    ...removed.map(key => ({ op: 'remove', path: formatPointer([key]) })),
+    ...Object.entries(withoutManagedFields(next)).map(([key, value]) => ({
+      op: 'add',
+      path: formatPointer([key]),
+      value,
+    })),
+  ])
+}
+
+function withConflicts(
+  conflicts: readonly ApplyConflict[],
+  force: boolean,
+): Pick<PlannedRequest, 'conflicts' | 'problem'> {
+  if (force || conflicts.length === 0) return { conflicts }
+  const message = 'Some fields belong to other field managers.'
+  return { conflicts, problem: { kind: 'conflict', status: 409, reason: 'Conflict', message } }
+}

@@ -1,0 +1,75 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtemp, rm, symlink, truncate, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { Work } from '../work/work.ts'
+import { readDocuments } from './documents.ts'
+import { joinedText } from './files.ts'
+import { readManifests } from './folders.ts'
+
+let folder = ''
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'gatehouse-manifests-'))
+})
+afterEach(() => rm(folder, { recursive: true, force: true }))
+
+async function opened(...contents: readonly (string | Buffer)[]): Promise<string> {
+  for (const [index, content] of contents.entries())
+    await writeFile(join(folder, `${100 + index}.yaml`), content)
+  await writeFile(join(folder, 'notes.txt'), '"')
+  return joinedText(await readManifests([folder], {}), new Work())
+}
+
+const plain = 'apiVersion: v1\nkind: A\nnote: |+\n  é\n'
+const object = { apiVersion: 'v1', kind: 'A', note: 'é\n' }
+
+test('a file means the same whatever file goes before or after it', async () => {
+  const forms = [
+    plain,
+    plain.trimEnd(),
+    `\ufeff${plain.replaceAll('\n', '\r\n')}`,
+    Buffer.from(`\ufeff${plain}`, 'utf16le'),
+    `# note\n%YAML 1.1\n---\n${plain}`,
+    `---\n${plain}...\n`,
+    JSON.stringify(object, null, '\t'),
+  ]
+  const files = forms.flatMap(one => forms.flatMap(other => [one, other]))
+  const { problems, values } = readDocuments(await opened(...files))
+  expect(problems).toEqual([])
+  expect(values).toEqual(files.map(() => object))
+})
+
+test('a quote that is left open is told in its own file, and opened to be mended where that is alone', async () => {
+  const open = `${plain}a: "b`
+  expect(await opened(open)).toBe(open)
+  await expect(opened(plain, open, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
+})
+
+test('bytes of another encoding are refused at their place, never written as something else', async () => {
+  const { problems } = readDocuments(await opened(Buffer.from(plain, 'latin1')))
+  expect(problems).toMatchObject([{ severity: 'error', line: 4, column: 3 }])
+})
+
+test('what is too large is not read to its end', async () => {
+  const path = join(folder, 'huge.yaml')
+  await writeFile(path, '')
+  // Sparse, and more than one buffer can hold.
+  await truncate(path, 8_000_000_000)
+  await expect(readManifests([folder], {})).rejects.toMatchObject({
+    body: { reason: 'TooLarge', message: expect.stringContaining(`while reading ${folder}`) },
+  })
+})
+
+test.skipIf(process.platform === 'win32')('links to files are read; what is not read says so', async () => {
+  await writeFile(join(folder, 'target'), plain)
+  for (const [name, target] of Object.entries({ a: 'target', b: 'nowhere', c: '/dev/zero' }))
+    await symlink(target, join(folder, `${name}.yaml`))
+  execFileSync('mkfifo', [join(folder, 'd.yaml')])
+  expect(await readManifests([folder], {})).toMatchObject([
+    { text: plain },
+    ...[/No such file/, /Not a regular file/, /Not a regular file/].map(why => ({
+      unread: expect.stringMatching(why),
+    })),
+  ])
+})

@@ -1,0 +1,134 @@
+import { createReadStream } from 'node:fs'
+import { readdir, stat } from 'node:fs/promises'
+import { join, sep } from 'node:path'
+import { AppError } from '#shared/errors/index.ts'
+import { decodeText, type FileEncoding } from '#shared/manifest/encoding.ts'
+import { manifestLimits } from '#shared/manifest/limits.ts'
+
+export interface ManifestFile {
+  /** Its path. */
+  readonly file: string
+  readonly text: string
+  readonly encoding?: FileEncoding
+  /** Why the file could not be read. Its text is then empty. */
+  readonly unread?: string
+}
+
+interface ReadOptions {
+  readonly isRecursive?: boolean
+  /** Reads `-` as standard input, and waits for pipes that are named explicitly. */
+  readonly allowsPipes?: boolean
+  readonly onHiddenFolder?: (folder: string) => void
+  readonly signal?: AbortSignal
+}
+
+/**
+ * Reads files, and the .yaml, .yml and .json files in folders, each in its own encoding.
+ * @throws AppError if a path is missing, has no manifests, or exceeds the size limits
+ */
+export async function readManifests(
+  paths: readonly string[],
+  options: ReadOptions,
+): Promise<readonly ManifestFile[]> {
+  const files: ManifestFile[] = []
+  const budget = { bytes: manifestLimits.bytes }
+  for (const path of paths) {
+    if (path === '-' && options.allowsPipes) {
+      files.push({ file: 'standard input', ...(await textOf('standard input', process.stdin, budget)) })
+      continue
+    }
+    const names = await filesAt(path, options).catch((error: NodeJS.ErrnoException) => {
+      throw refusal(error.code ?? '', `${error.path}: ${fileErrorMessage(error)}`)
+    })
+    if (names.length === 0)
+      throw refusal('NoManifests', `${path}: The folder has no .yaml, .yml or .json files.`)
+    if (files.length + names.length > manifestLimits.files) throw tooManyFiles()
+    for (const file of names) {
+      options.signal?.throwIfAborted()
+      files.push(await readOne(file, options.allowsPipes === true && file === path, budget))
+    }
+  }
+  return files
+}
+
+/** Follows symbolic links to files but not to folders, which could form a cycle. Skips hidden folders. */
+async function filesAt(
+  path: string,
+  { isRecursive = true, signal, onHiddenFolder }: ReadOptions,
+): Promise<readonly string[]> {
+  if (!(await stat(path)).isDirectory()) return [path]
+  const found: string[] = []
+  const folders = [path]
+  for (const folder of folders) {
+    signal?.throwIfAborted()
+    for (const entry of await readdir(folder, { withFileTypes: true })) {
+      const child = join(folder, entry.name)
+      if (!entry.isDirectory()) {
+        if (/\.(?:ya?ml|json)$/i.test(entry.name)) found.push(child)
+      } else if (isRecursive && !entry.name.startsWith('.')) folders.push(child)
+      else if (isRecursive && entry.name !== '.git') onHiddenFolder?.(child)
+    }
+    if (found.length > manifestLimits.files) throw tooManyFiles()
+  }
+  // kubectl's order: by name within each folder, depth first.
+  return found.sort((a, b) => (a.replaceAll(sep, '\0') < b.replaceAll(sep, '\0') ? -1 : 1))
+}
+
+async function readOne(file: string, allowsPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
+  try {
+    if (allowsPipe || (await stat(file)).isFile())
+      return { file, ...(await textOf(file, createReadStream(file), budget)) }
+    return {
+      file,
+      text: '',
+      unread: 'Not a regular file. Devices, pipes and links to folders are not supported.',
+    }
+  } catch (error) {
+    return { file, text: '', unread: fileErrorMessage(error) }
+  }
+}
+
+async function textOf(
+  name: string,
+  stream: AsyncIterable<Buffer>,
+  budget: { bytes: number },
+): Promise<ReturnType<typeof decodeText>> {
+  const chunks: Buffer[] = []
+  for await (const chunk of stream) {
+    budget.bytes -= chunk.length
+    if (budget.bytes < 0) throw tooLarge(name)
+    chunks.push(chunk)
+  }
+  return decodeText(Buffer.concat(chunks))
+}
+
+const refusal = (reason: string, message: string): AppError =>
+  new AppError({ kind: 'badConfig', reason, message })
+
+const tooLarge = (name: string): AppError =>
+  refusal(
+    'TooLarge',
+    `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. It was reached while reading ${name}. Split the input into smaller parts.`,
+  )
+
+const tooManyFiles = (): AppError =>
+  refusal(
+    'TooLarge',
+    `The input has more than ${manifestLimits.files.toLocaleString('en')} files. Select fewer files.`,
+  )
+
+/** Rethrows anything that is not a file system error. */
+function fileErrorMessage(error: unknown): string {
+  const { code } = error as NodeJS.ErrnoException
+  switch (code) {
+    case 'ENOENT':
+    case 'ENOTDIR':
+      return 'No such file or folder. Check the path.'
+    case 'EACCES':
+    case 'EPERM':
+      return 'Permission denied. Check the file permissions.'
+    default:
+      if (typeof code !== 'string') throw error
+      return `The file cannot be read (${code}).`
+  }
+}

@@ -1,0 +1,46 @@
+import { resourcePath } from '#main/cluster/api/index.ts'
+import type { WriteMethod } from '#shared/ipc/index.ts'
+import { nameOf, ownManager } from '../plan/place.ts'
+import { changedSince, updateTo } from '../plan/update.ts'
+import type { PlannedRequest } from '../types.ts'
+import { applyRequests } from './apply.ts'
+import { toStatus } from './status.ts'
+import type { Document } from './types.ts'
+
+/** How the objects of a text are sent. */
+export interface Sending {
+  readonly method: Exclude<WriteMethod, { type: 'patch' }>
+  readonly fieldValidation: string
+  readonly subresource?: 'status' | undefined
+}
+
+/**
+ * What is sent for one object of a text: one request, and before it one that settles who manages what, where needed.
+ * @throws AppError `invalid` for a name that no object can have, `conflict` where an edit was overtaken
+ */
+export function requestsOf(
+  document: Document,
+  { method, fieldValidation, subresource }: Sending,
+): readonly PlannedRequest[] {
+  const { object, ref, resolved, namespace, live, edit, shape, isStatusIgnored } = document
+  const name = nameOf(object.kind, { namespace, name: object.metadata.name ?? '' })
+  const request: PlannedRequest = {
+    ...{ ref, kind: object.kind, subject: name, title: `${method.type} ${name}`, dryRun: 'query' },
+    method: method.type === 'create' ? 'POST' : 'PUT',
+    path: resourcePath(resolved, method.type === 'create' || ref === null ? { namespace } : ref),
+    query: { fieldManager: ownManager, fieldValidation },
+    contentType: 'application/json',
+    isStatusIgnored: isStatusIgnored && method.type !== 'create' && subresource === undefined,
+  }
+  if (method.type === 'create') return [{ ...request, body: JSON.stringify(object) }]
+  if (subresource === 'status') {
+    const body = JSON.stringify({ status: object.status })
+    const contentType = 'application/merge-patch+json'
+    return isStatusIgnored ? [toStatus({ ...request, method: 'PATCH', contentType, body })] : []
+  }
+  if (edit !== null && edit.overtaken.length > 0) throw changedSince(edit.overtaken)
+  if (method.type === 'apply') return applyRequests(document, method, request, name)
+  if (edit !== null && live !== null) return [{ ...request, ...updateTo(edit.wanted, live, shape) }]
+  const metadata = { resourceVersion: live?.metadata.resourceVersion, ...object.metadata }
+  return [{ ...request, body: JSON.stringify({ ...object, metadata }) }]
+}

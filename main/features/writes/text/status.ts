@@ -1,0 +1,20 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { isMapping, type Resource, resourceKey, textAt } from '#shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
+
+/** If true, the API server ignores `status` in requests to the object itself. */
+export function hasStatusSubresource(api: ApiClient, resource: Resource): boolean {
+  const key = resourceKey(resource)
+  const info = api.discovery.get().resources.find(each => resourceKey(each) === key)
+  return info?.subresources.some(({ name }) => name === 'status') ?? false
+}
+
+export function patchesStatus(patch: unknown): boolean {
+  if (Array.isArray(patch)) return patch.some(step => /^\/status(\/|$)/.test(textAt(step, 'path')))
+  return isMapping(patch) && patch.status !== undefined
+}
+
+/** Redirects a patch to the status subresource. */
+export function toStatus(request: PlannedRequest): PlannedRequest {
+  return { ...request, title: `patch status of ${request.subject}`, path: `${request.path}/status` }
+}

@@ -1,0 +1,22 @@
+import type { Shape } from '#shared/diff/index.ts'
+import type { FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import type { Edit } from './edit.ts'
+import type { ResolvedKind } from './resolve.ts'
+
+/** One object of a manifest, with its live state. */
+export interface Document {
+  readonly object: KubeObject
+  readonly ref: ObjectRef | null
+  readonly resolved: ResolvedKind
+  readonly namespace: string
+  readonly live: KubeObject | null
+  readonly shape: Shape
+  /** The manifest changes `status`, and the kind has a status subresource. */
+  readonly isStatusIgnored: boolean
+  /** Set for an existing object that was opened in the editor. Other objects are sent as written. */
+  readonly edit: Edit | null
+  /** Fields to leave unchanged. */
+  readonly left: readonly FieldPath[]
+  /** Fields in `left` whose ownership is also given up. */
+  readonly release: readonly FieldPath[]
+}

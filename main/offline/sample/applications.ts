@@ -1,0 +1,198 @@
+/** Puts some of the sample's workloads under the management of Helm, Argo CD and Flux. */
+import { gzipSync } from 'node:zlib'
+import { printYaml } from '#shared/diff/index.ts'
+import { fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
+import type { SampleBuilder } from './builder.ts'
+import { base64 } from './certificates.ts'
+import { applied } from './managedFields.ts'
+import { days, hours, make, stamp } from './objects.ts'
+import { fraudChoice } from './payments.ts'
+import { cartChoice } from './shop.ts'
+import { rolledOut, selectorOf, templateOf, type WorkloadChoice } from './workloads.ts'
+
+const repository = 'https://git.lanternfish.example/platform/apps.git'
+const commit = '9c41d7e0b25a8f36c1e4d09b7a52f8e3d6c0b1a4'
+const storePasswords = ['not-a-real-old-password', 'not-a-real-password']
+
+export function addApplications(builder: SampleBuilder): void {
+  // The last revision of cart has 3 replicas and the live Deployment has 2, which is drift.
+  addRelease(builder, cartChoice, ['PodDisruptionBudget/cart', 'Secret/cart-store'], [2, 3])
+  addRelease(builder, fraudChoice, [], [1, 1])
+  addArgoApplication(builder)
+  addFluxKustomization(builder)
+}
+
+type Tracking = Pick<KubeObject['metadata'], 'labels' | 'annotations'>
+
+/** Adds a tool's metadata to objects given as `Kind/name`, and makes the tool their field manager. */
+function adopt(
+  builder: SampleBuilder,
+  namespace: string,
+  names: readonly string[],
+  manager: string,
+  trackingOf: (object: KubeObject) => Tracking,
+): readonly KubeObject[] {
+  return builder.update(
+    ({ kind, metadata }) => metadata.namespace === namespace && names.includes(`${kind}/${metadata.name}`),
+    object => {
+      const { metadata } = object
+      const { labels, annotations } = trackingOf(object)
+      const managedFields = (metadata.managedFields ?? []).map(entry =>
+        entry.manager === 'argocd-controller' ? { ...entry, manager } : entry,
+      )
+      return {
+        ...object,
+        metadata: {
+          ...metadata,
+          ...(labels && { labels: { ...metadata.labels, ...labels } }),
+          ...(annotations && { annotations: { ...metadata.annotations, ...annotations } }),
+          managedFields,
+        },
+      }
+    },
+  )
+}
+
+/** One revision for each image tag of the workload. */
+function addRelease(
+  builder: SampleBuilder,
+  choice: WorkloadChoice,
+  others: readonly string[],
+  replicaCounts: readonly number[],
+): void {
+  const { namespace, name, tags, image } = choice
+  const objects = adopt(
+    builder,
+    namespace,
+    [`Deployment/${name}`, `Service/${name}`, ...others],
+    'helm',
+    () => ({
+      labels: { 'app.kubernetes.io/managed-by': 'Helm', 'app.kubernetes.io/instance': name },
+      annotations: { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace },
+    }),
+  )
+  for (const [index, tag] of tags.entries()) {
+    const version = index + 1
+    const deployed = rolledOut(builder, choice, index)
+    const status = version === tags.length ? 'deployed' : 'superseded'
+    const password = storePasswords[index] ?? ''
+    const replicas = replicaCounts[index] ?? 1
+    const documents = objects.map(object => {
+      const rendered = render(object, { choice, tag, replicas, password })
+      return `---\n# Source: ${name}/templates/${object.kind.toLowerCase()}.yaml\n${printYaml(rendered)}`
+    })
+    const release = {
+      name,
+      namespace,
+      version,
+      info: {
+        last_deployed: stamp(deployed),
+        status,
+        description: index === 0 ? 'Install complete' : 'Upgrade complete',
+        notes: `${name} is available at http://${name}.${namespace}.svc:8080.\n`,
+      },
+      chart: {
+        metadata: { name, version: `1.${index}.0`, appVersion: tag },
+        values: { image: { repository: image, tag: '' }, replicas: 1, service: { port: 8080 } },
+      },
+      config: { image: { tag }, replicas, ...(choice.container.secret && { store: { password } }) },
+      manifest: documents.join(''),
+    }
+    const secret = make('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployed, {
+      type: 'helm.sh/release.v1',
+      labels: { owner: 'helm', name, status, version: String(version) },
+      data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
+    })
+    builder.add(applied(secret, 'helm', deployed))
+  }
+}
+
+interface Values {
+  readonly choice: WorkloadChoice
+  readonly tag: string
+  readonly replicas: number
+  readonly password: string
+}
+
+/** A live object as the chart would render it for one revision. */
+function render(object: KubeObject, { choice, tag, replicas, password }: Values): object {
+  const { apiVersion, kind, metadata, spec, data } = object
+  const head = { apiVersion, kind, metadata: { name: metadata.name, labels: metadata.labels } }
+  const selector = selectorOf(choice)
+  if (kind === 'Secret') return { ...head, data: { ...fieldsOf(data), STORE_PASSWORD: base64(password) } }
+  if (kind === 'Service') return { ...head, spec: { selector, ports: fieldsOf(spec).ports } }
+  if (kind !== 'Deployment') return { ...head, spec }
+  return {
+    ...head,
+    spec: { replicas, selector: { matchLabels: selector }, template: templateOf(choice, tag) },
+  }
+}
+
+function addArgoApplication(builder: SampleBuilder): void {
+  const [namespace, name] = ['payments', 'gateway']
+  const names = ['Deployment/gateway', 'Service/gateway', 'Ingress/gateway', 'Certificate/gateway-tls']
+  const objects = adopt(builder, namespace, names, 'argocd-controller', ({ apiVersion, kind, metadata }) => ({
+    annotations: {
+      'argocd.argoproj.io/tracking-id': `${name}:${parseApiVersion(apiVersion).group}/${kind}:${namespace}/${metadata.name}`,
+    },
+  }))
+  const created = builder.ago(300 * days)
+  const application = make('Application', 'platform', name, created, {
+    generation: 1,
+    spec: {
+      project: 'default',
+      source: { repoURL: repository, path: 'payments/gateway', targetRevision: 'main' },
+      destination: { server: 'https://kubernetes.default.svc', namespace },
+      syncPolicy: { automated: { prune: true } },
+    },
+    status: {
+      health: { status: 'Healthy' },
+      sync: { status: 'Synced', revision: commit },
+      resources: objects.map(({ apiVersion, kind, metadata }) => ({
+        ...parseApiVersion(apiVersion),
+        kind,
+        namespace,
+        name: metadata.name,
+        status: 'Synced',
+      })),
+    },
+  })
+  builder.add(applied(application, 'argocd-controller', created, 'argocd-application-controller'))
+}
+
+function addFluxKustomization(builder: SampleBuilder): void {
+  const [namespace, name] = ['shop', 'search']
+  const names = ['StatefulSet/search', 'Service/search', 'NetworkPolicy/search-from-catalog']
+  const objects = adopt(builder, namespace, names, 'kustomize-controller', () => ({
+    labels: { 'kustomize.toolkit.fluxcd.io/name': name, 'kustomize.toolkit.fluxcd.io/namespace': 'platform' },
+  }))
+  const entries = objects.map(({ apiVersion, kind, metadata }) => {
+    const { group, version } = parseApiVersion(apiVersion)
+    return { id: `${namespace}_${metadata.name}_${group}_${kind}`, v: version }
+  })
+  const revision = `main@sha1:${commit}`
+  const ready = {
+    type: 'Ready',
+    status: 'True',
+    reason: 'ReconciliationSucceeded',
+    message: `Applied revision: ${revision}`,
+    lastTransitionTime: stamp(builder.ago(2 * hours)),
+  }
+  const created = builder.ago(120 * days)
+  const kustomization = make('Kustomization', 'platform', name, created, {
+    generation: 1,
+    spec: {
+      interval: '10m',
+      path: './shop/search',
+      prune: true,
+      sourceRef: { kind: 'GitRepository', name: 'apps' },
+    },
+    status: {
+      observedGeneration: 1,
+      conditions: [ready],
+      lastAppliedRevision: revision,
+      inventory: { entries },
+    },
+  })
+  builder.add(applied(kustomization, 'kustomize-controller', created, 'gotk-kustomize-controller'))
+}

@@ -1,0 +1,226 @@
+/** The Kyverno and Gatekeeper policies, the objects in `labs` that they check, and the engines' audit results. */
+import type { KubeObject } from '#shared/kube/index.ts'
+import { registry, type SampleBuilder } from './builder.ts'
+import type { SampleKindName } from './kinds.ts'
+import { applied } from './managedFields.ts'
+import { type Described, days, make, minutes, stamp } from './objects.ts'
+import { inLabs } from './policyEngines.ts'
+import { addDeployment } from './workloads.ts'
+
+export const engineMessages = {
+  owner: 'Pods need an owner label.',
+  dataClass:
+    'validation error: ConfigMaps need a data-class label. rule check-label failed at path /metadata/labels/',
+  expires: 'The annotation expires is required.',
+  registry: (image: string): string => `Image ${image} is not from an allowed registry.`,
+}
+
+const notebookImage = 'images.vendor.example/notebook'
+const operations = ['CREATE', 'UPDATE']
+
+type Add = (kind: SampleKindName, namespace: string, name: string, content: Described) => KubeObject
+
+export function addEnginePolicies(builder: SampleBuilder): void {
+  const created = builder.ago(30 * days)
+  const add: Add = (kind, namespace, name, content) => {
+    const object = make(kind, namespace, name, created, { generation: 1, ...content })
+    builder.add(applied(object, 'argocd-controller', created, 'policy-controller'))
+    return object
+  }
+  // These objects are older than the policies. The Deployments are scaled to zero.
+  const deployment = (name: string, image: string): KubeObject =>
+    addDeployment(builder, {
+      namespace: 'labs',
+      team: 'labs',
+      name,
+      age: 60 * days,
+      image,
+      tags: ['2.1.0'],
+      replicas: 0,
+      container: { name },
+    })
+  const notebook = deployment('notebook', notebookImage)
+  const report = deployment('old-report', `${registry}/labs/old-report`)
+  const datasets = make('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
+    data: { orders: 's3://labs/orders' },
+  })
+  builder.add(applied(datasets, 'argocd-controller', builder.ago(60 * days)))
+  addKyvernoPolicies(add, stamp(created))
+  addGatekeeperPolicies(add, stamp(builder.ago(minutes)))
+  const owner = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
+  addReport(builder, notebook, { ...owner, result: 'fail', message: engineMessages.owner })
+  addReport(builder, report, {
+    ...owner,
+    result: 'skip',
+    message: 'rule is skipped due to policy exception: labs/old-report',
+  })
+  addReport(builder, datasets, {
+    policy: 'require-data-class',
+    rule: 'check-label',
+    source: 'kyverno',
+    result: 'fail',
+    message: engineMessages.dataClass,
+  })
+}
+
+function addKyvernoPolicies(add: Add, lastTransitionTime: string): void {
+  const ready = (type: string): readonly object[] => [
+    { type, status: 'True', reason: 'Succeeded', message: 'Ready', lastTransitionTime },
+  ]
+  const status = {
+    conditionStatus: { ready: true, conditions: ready('WebhookConfigured') },
+    generated: false,
+  }
+  const matching = (group: string, resource: string): object => ({
+    namespaceSelector: inLabs,
+    resourceRules: [{ apiGroups: [group], apiVersions: ['v1'], operations, resources: [resource] }],
+  })
+  add('ValidatingPolicy', '', 'require-owner', {
+    spec: {
+      validationActions: ['Deny'],
+      autogen: { podControllers: { controllers: ['deployments'] } },
+      matchConstraints: matching('', 'pods'),
+      validations: [
+        {
+          expression: "has(object.metadata.labels) && 'owner' in object.metadata.labels",
+          message: engineMessages.owner,
+        },
+      ],
+    },
+    status,
+  })
+  add('PolicyException', 'labs', 'old-report', {
+    spec: {
+      policyRefs: [{ kind: 'ValidatingPolicy', name: 'require-owner' }],
+      matchConditions: [{ name: 'old-report', expression: "object.metadata.name.startsWith('old-report')" }],
+    },
+  })
+  addGeneratedMutation(add, matching('apps', 'deployments'), status)
+  add('ClusterPolicy', '', 'require-data-class', {
+    spec: {
+      rules: [
+        {
+          name: 'check-label',
+          match: { any: [{ resources: { kinds: ['ConfigMap'], namespaces: ['labs'], operations } }] },
+          validate: {
+            failureAction: 'Enforce',
+            message: 'ConfigMaps need a data-class label.',
+            pattern: { metadata: { labels: { 'data-class': '?*' } } },
+          },
+        },
+      ],
+    },
+    status: { conditions: ready('Ready') },
+  })
+}
+
+/** A MutatingPolicy that Kyverno runs as a native policy, not through its webhook. */
+function addGeneratedMutation(add: Add, match: object, status: object): void {
+  const expression = "Object{metadata: Object.metadata{labels: {'cost-center': 'research'}}}"
+  const spec = {
+    matchConstraints: { ...match, matchPolicy: 'Equivalent', objectSelector: {} },
+    mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression } }],
+    failurePolicy: 'Fail',
+    reinvocationPolicy: 'Never',
+  }
+  const owner = add('MutatingPolicy', '', 'add-cost-center', {
+    spec: { ...spec, autogen: { mutatingAdmissionPolicy: { enabled: true } } },
+    status: { ...status, generated: true },
+  })
+  const policyName = 'mpol-add-cost-center'
+  add('MutatingAdmissionPolicy', '', policyName, { owner, spec })
+  add('MutatingAdmissionPolicyBinding', '', `${policyName}-binding`, { owner, spec: { policyName } })
+}
+
+const registryRego = `package allowedregistry
+
+violation[{"msg": msg}] {
+  image := input.review.object.spec.template.spec.containers[_].image
+  not startswith(image, input.parameters.prefix)
+  msg := sprintf("Image %v is not from an allowed registry.", [image])
+}
+`
+
+function addGatekeeperPolicies(add: Add, auditTimestamp: string): void {
+  const target = 'admission.k8s.gatekeeper.sh'
+  const pod = { id: 'gatekeeper', observedGeneration: 1 }
+  const template = (kind: SampleKindName, parameter: string, code: object): void => {
+    const openAPIV3Schema = { type: 'object', properties: { [parameter]: { type: 'string' } } }
+    add('ConstraintTemplate', '', kind.toLowerCase(), {
+      spec: {
+        crd: { spec: { names: { kind }, validation: { openAPIV3Schema } } },
+        targets: [{ target, ...code }],
+      },
+      status: { created: true, byPod: [pod] },
+    })
+  }
+  const constraint = (
+    kind: SampleKindName,
+    name: string,
+    spec: { readonly enforcementAction: string; readonly parameters: object },
+    messages: Readonly<Record<string, string>>,
+  ): void => {
+    const violations = Object.entries(messages).map(([deployment, message]) => ({
+      enforcementAction: spec.enforcementAction,
+      group: 'apps',
+      version: 'v1',
+      kind: 'Deployment',
+      namespace: 'labs',
+      name: deployment,
+      message,
+    }))
+    add(kind, '', name, {
+      spec: {
+        ...spec,
+        match: { kinds: [{ apiGroups: ['apps'], kinds: ['Deployment'] }], namespaces: ['labs'] },
+      },
+      status: {
+        auditTimestamp,
+        byPod: [{ ...pod, enforced: true }],
+        totalViolations: violations.length,
+        violations,
+      },
+    })
+  }
+  const validations = [
+    {
+      expression:
+        'has(variables.anyObject.metadata.annotations) && variables.params.key in variables.anyObject.metadata.annotations',
+      messageExpression: "'The annotation ' + variables.params.key + ' is required.'",
+    },
+  ]
+  template('RequiredAnnotation', 'key', {
+    code: [{ engine: 'K8sNativeValidation', source: { validations } }],
+  })
+  constraint(
+    'RequiredAnnotation',
+    'labs-expiry',
+    { enforcementAction: 'deny', parameters: { key: 'expires' } },
+    { notebook: engineMessages.expires, 'old-report': engineMessages.expires },
+  )
+  template('AllowedRegistry', 'prefix', { rego: registryRego })
+  constraint(
+    'AllowedRegistry',
+    'labs-registry',
+    { enforcementAction: 'warn', parameters: { prefix: `${registry}/` } },
+    { notebook: engineMessages.registry(`${notebookImage}:2.1.0`) },
+  )
+}
+
+/** Kyverno writes one report per object, named after the object's UID. */
+function addReport(
+  builder: SampleBuilder,
+  subject: KubeObject,
+  result: Readonly<Record<string, string>>,
+): void {
+  const { apiVersion, kind, metadata } = subject
+  const { name, namespace = '', uid = '' } = metadata
+  const scanned = builder.ago(20 * minutes)
+  const report = make('PolicyReport', namespace, uid, builder.ago(30 * days), {
+    labels: { 'app.kubernetes.io/managed-by': 'kyverno' },
+    scope: { apiVersion, kind, namespace, name, uid },
+    results: [{ ...result, scored: true, timestamp: { seconds: scanned / 1000, nanos: 0 } }],
+    summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
+  })
+  builder.add(applied(report, 'reports-controller', scanned))
+}

@@ -1,0 +1,62 @@
+import { gunzipSync } from 'node:zlib'
+import {
+  apiVersionOf,
+  at,
+  type Fields,
+  fieldsOf,
+  type GroupVersionKind,
+  listAt,
+  type ResourceInfo,
+} from '#shared/kube/index.ts'
+import { readOpenApiDocument } from '../schemas.ts'
+import { builtInGroups } from './catalog.ts'
+
+/** The built-in resources, for code that needs discovery without a server. */
+export function builtInResources(): readonly ResourceInfo[] {
+  return builtInGroups().flatMap(({ metadata, versions }) =>
+    versions.flatMap(({ version, resources }, index) =>
+      resources.map(each => ({
+        group: metadata.name ?? '',
+        version,
+        resource: each.resource,
+        kind: each.responseKind.kind,
+        singular: each.singularResource,
+        shortNames: each.shortNames ?? [],
+        categories: each.categories ?? [],
+        namespaced: each.scope === 'Namespaced',
+        verbs: each.verbs,
+        preferred: index === 0,
+        subresources: (each.subresources ?? []).map(({ subresource, responseKind, verbs }) => ({
+          name: subresource,
+          kind: responseKind.kind,
+          verbs,
+        })),
+      })),
+    ),
+  )
+}
+
+const documents = new Map<string, Fields>()
+
+/** The bundled OpenAPI schema of a kind from `builtInResources`. */
+export function builtInSchema(
+  kind: GroupVersionKind,
+): { readonly root: string; readonly schemas: Fields } | null {
+  const path = `${kind.group === '' ? 'api' : 'apis'}/${apiVersionOf(kind)}`
+  let schemas = documents.get(path)
+  if (schemas === undefined) {
+    const bytes = readOpenApiDocument(path)
+    schemas = fieldsOf(bytes && at(JSON.parse(gunzipSync(bytes).toString('utf8')), 'components', 'schemas'))
+    documents.set(path, schemas)
+  }
+  const [root] =
+    Object.entries(schemas).find(([, schema]) =>
+      listAt(schema, 'x-kubernetes-group-version-kind').some(
+        each =>
+          at(each, 'group') === kind.group &&
+          at(each, 'version') === kind.version &&
+          at(each, 'kind') === kind.kind,
+      ),
+    ) ?? []
+  return root === undefined ? null : { root, schemas }
+}

@@ -1,0 +1,264 @@
+import { describe, expect, it } from 'vitest'
+import { apps, configMap, shop, writableCluster } from '#test/support/simulatorWrites.ts'
+import { openWatch } from './testClient.ts'
+
+const cluster = writableCluster()
+const merge = 'application/merge-patch+json'
+const maps = { group: '', resource: 'configmaps' }
+const budgets = '/apis/policy/v1/namespaces/shop/poddisruptionbudgets'
+
+describe('a write', () => {
+  it('is stored, under a version and an identity of its own, and told to those who watch', async () => {
+    const watch = openWatch(
+      cluster.socket,
+      `${shop}/configmaps?watch=1&resourceVersion=${cluster.store.version}`,
+    )
+    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('stored'))
+    expect(made.status, JSON.stringify(made.body)).toBe(201)
+    expect(made.body.metadata).toMatchObject({
+      namespace: 'shop',
+      uid: expect.stringMatching(/^[0-9a-f-]{36}$/),
+      creationTimestamp: expect.stringMatching(/Z$/),
+    })
+    const read = await cluster.send('GET', `${shop}/configmaps/stored`)
+    expect(read.body).toEqual(made.body)
+    await cluster.send('PATCH', `${shop}/configmaps/stored`, { data: { c: 'd' } }, merge)
+    await cluster.send('DELETE', `${shop}/configmaps/stored`)
+    const told = await watch.until(3)
+    watch.abort()
+    await watch.ended
+    expect(told.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED'])
+    expect(cluster.store.get(maps, 'shop', 'stored')).toBeNull()
+  })
+
+  it('that changes nothing leaves the version as it is', async () => {
+    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('same'))
+    const same = await cluster.send('PATCH', `${shop}/configmaps/same`, { data: { a: 'b' } }, merge)
+    expect(same.body.metadata.resourceVersion).toBe(made.body.metadata.resourceVersion)
+  })
+
+  it('of a version that is not the newest is refused', async () => {
+    const made = await cluster.send('POST', `${shop}/configmaps`, configMap('raced'))
+    await cluster.send('PATCH', `${shop}/configmaps/raced`, { data: { x: '1' } }, merge)
+    const late = await cluster.send('PUT', `${shop}/configmaps/raced`, { ...made.body, data: { y: '2' } })
+    expect([late.status, late.body.message]).toEqual([
+      409,
+      'Operation cannot be fulfilled on configmaps "raced": the object has been modified; please apply your changes to the latest version and try again',
+    ])
+    expect(cluster.store.get(maps, 'shop', 'raced')?.data).toEqual({ a: 'b', x: '1' })
+  })
+
+  it('that would create what has a version is refused', async () => {
+    const body = configMap('versioned', { resourceVersion: '7' })
+    expect((await cluster.send('POST', `${shop}/configmaps`, body)).status).toBe(500)
+  })
+
+  it('with dryRun is answered, and nothing of it is stored', async () => {
+    const before = cluster.store.version
+    await cluster.send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'))
+    expect(cluster.store.version).toBe(before)
+  })
+
+  it('passes admission: what a policy refuses is not stored', async () => {
+    const image = 'registry.lanternfish.example/shop/web:latest'
+    const patch = { spec: { template: { spec: { containers: [{ name: 'web', image }] } } } }
+    const type = 'application/strategic-merge-patch+json'
+    const before = cluster.store.version
+    const refused = await cluster.send('PATCH', `${apps}/shop/deployments/web`, patch, type)
+    expect([refused.status, refused.body.message]).toEqual([
+      403,
+      expect.stringContaining('denied the request'),
+    ])
+    expect(cluster.store.version).toBe(before)
+  })
+
+  it('counts in the generation where it changes what is wished for, and not where it changes the status', async () => {
+    const path = `${apps}/shop/deployments/cart`
+    const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
+    const wished = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, merge)
+    expect(wished.body.metadata.generation).toBe(before + 1)
+    const told = await cluster.send('PATCH', `${path}/status`, { status: { collisionCount: 1 } }, merge)
+    expect([told.status, told.body.metadata.generation]).toEqual([200, before + 1])
+  })
+})
+
+describe('a deletion', () => {
+  const held = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
+
+  it('waits for finalizers, and is over once the last one goes', async () => {
+    await cluster.send('POST', `${shop}/configmaps`, held('held'))
+    const path = `${shop}/configmaps/held`
+    const deleted = await cluster.send('DELETE', path)
+    expect([deleted.status, deleted.body.metadata]).toMatchObject([
+      200,
+      { deletionTimestamp: expect.any(String), deletionGracePeriodSeconds: 0 },
+    ])
+    const added = await cluster.send('PATCH', path, { metadata: { labels: { still: 'there' } } }, merge)
+    expect(added.status).toBe(200)
+    await cluster.send('PATCH', path, { metadata: { finalizers: null } }, merge)
+    expect((await cluster.send('GET', path)).status).toBe(404)
+  })
+
+  it('of another object or version than the one it is for is refused', async () => {
+    await cluster.send('POST', `${shop}/configmaps`, configMap('guarded'))
+    const path = `${shop}/configmaps/guarded`
+    const other = await cluster.send('DELETE', path, { preconditions: { uid: 'other' } })
+    const late = await cluster.send('DELETE', path, { preconditions: { resourceVersion: '1' } })
+    expect([other.status, late.status]).toEqual([409, 409])
+    expect((await cluster.send('GET', path)).status).toBe(200)
+  })
+
+  it('of many takes those that the selector names', async () => {
+    for (const name of ['many-1', 'many-2', 'many-3'])
+      await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { many: name.slice(-1) } }))
+    const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=many+in+(1,2)`)
+    expect((list.body.items as readonly unknown[]).length).toBe(2)
+    const left = ['many-1', 'many-2', 'many-3'].filter(name => cluster.store.get(maps, 'shop', name) !== null)
+    expect(left).toEqual(['many-3'])
+  })
+
+  it('takes two policies for one as a mistake', async () => {
+    const body = { propagationPolicy: 'Orphan', orphanDependents: true }
+    expect((await cluster.send('DELETE', `${shop}/configmaps/raced`, body)).status).toBe(422)
+  })
+})
+
+describe('subresources', () => {
+  it('a scale is read and written', async () => {
+    const path = `${apps}/platform/deployments/image-verifier/scale`
+    const before = await cluster.send('GET', path)
+    expect(before.body.kind).toBe('Scale')
+    const answer = await cluster.send('PUT', path, { ...before.body, spec: { replicas: 3 } })
+    expect([answer.status, answer.body.spec], JSON.stringify(answer.body)).toEqual([200, { replicas: 3 }])
+    expect((await cluster.send('GET', path)).body.spec).toEqual({ replicas: 3 })
+  })
+
+  it('a token says that it is simulated', async () => {
+    const path = `${shop}/serviceaccounts/default/token`
+    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { audiences: ['x'] } }
+    const answer = await cluster.send('POST', path, body)
+    expect([answer.status, answer.body.status]).toMatchObject([
+      201,
+      { token: expect.stringMatching(/^simulated-token/), expirationTimestamp: expect.stringMatching(/Z$/) },
+    ])
+  })
+
+  it('an eviction over a budget is refused in the words of the server', async () => {
+    const [pod] = cluster.store
+      .collection({ group: '', resource: 'pods' })
+      .list('shop')
+      .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'web')
+    const name = pod?.metadata.name ?? ''
+    const budget = {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name: 'never' },
+      spec: { maxUnavailable: 0, selector: { matchLabels: { 'only-for': 'this-test' } } },
+    }
+    expect((await cluster.send('POST', budgets, budget)).status).toBe(201)
+    await cluster.send(
+      'PATCH',
+      `${shop}/pods/${name}`,
+      { metadata: { labels: { 'only-for': 'this-test' } } },
+      merge,
+    )
+    const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace: 'shop' } }
+    const counted = () =>
+      cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'never')?.status
+    await expect.poll(counted).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
+    // Where the sample has a budget for it already, the server does not choose between the two.
+    const own = cluster.store
+      .collection({ group: 'policy', resource: 'poddisruptionbudgets' })
+      .list('shop')
+      .filter(({ metadata }) => metadata.name !== 'never')
+    for (const { metadata } of own) await cluster.send('DELETE', `${budgets}/${metadata.name}`)
+    const refused = await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)
+    expect([refused.status, refused.body.message, refused.body.details]).toEqual([
+      429,
+      "Cannot evict pod as it would violate the pod's disruption budget.",
+      {
+        causes: [
+          {
+            reason: 'DisruptionBudget',
+            message: 'The disruption budget never needs 3 healthy pods and has 1 currently',
+          },
+        ],
+      },
+    ])
+    await cluster.send('DELETE', `${budgets}/never`)
+    expect((await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)).status).toBe(201)
+    const gone = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
+    await expect.poll(gone).toBeNull()
+  })
+})
+
+describe('server-side apply', () => {
+  const apply = 'application/apply-patch+yaml'
+  const path = `${shop}/configmaps/applied`
+  const yaml = (data: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# said in YAML\ndata:\n  ${data}\n`
+
+  it('creates what is not there, and leaves alone what it does not name', async () => {
+    const made = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
+    expect([made.status, made.body.data], JSON.stringify(made.body)).toEqual([201, { a: '1' }])
+    const more = await cluster.send('PATCH', path, { data: { b: '2' } }, merge)
+    expect(more.body.data).toEqual({ a: '1', b: '2' })
+    const again = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "3"'), apply)
+    expect([again.status, again.body.data]).toEqual([200, { a: '3', b: '2' }])
+  })
+
+  it('needs a manager, an object that can be read, and no managed fields in it', async () => {
+    const without = await cluster.send('PATCH', path, yaml('a: "1"'), apply)
+    const broken = await cluster.send('PATCH', `${path}?fieldManager=one`, 'a: [', apply)
+    const owned = {
+      ...configMap('applied'),
+      metadata: { name: 'applied', managedFields: [{ manager: 'x' }] },
+    }
+    const managed = await cluster.send('PATCH', `${path}?fieldManager=one`, owned, apply)
+    expect([without.status, broken.status, managed.status]).toEqual([422, 400, 400])
+  })
+
+  it('takes force for apply alone', async () => {
+    const answer = await cluster.send('PATCH', `${path}?force=true`, { data: {} }, merge)
+    expect(answer.status).toBe(422)
+  })
+})
+
+describe('pods', () => {
+  it('are bound to a node once, and end at once where no time is given', async () => {
+    // The sample's check of signatures has no endpoint that is ready, and refuses every new pod.
+    const group = 'admissionregistration.k8s.io'
+    const resource = 'validatingwebhookconfigurations'
+    for (const { metadata } of cluster.store.collection({ group, resource }).list())
+      await cluster.send('DELETE', `/apis/${group}/v1/${resource}/${metadata.name}`)
+    const pods = '/api/v1/namespaces/kube-system/pods'
+    const body = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'bound' },
+      spec: {
+        schedulerName: 'nobody',
+        containers: [{ name: 'main', image: 'registry.lanternfish.example/shop/web:2.14.1' }],
+      },
+    }
+    const made = await cluster.send('POST', pods, body)
+    expect([made.status, made.body.status], JSON.stringify(made.body)).toMatchObject([
+      201,
+      { phase: 'Pending' },
+    ])
+    const binding = {
+      apiVersion: 'v1',
+      kind: 'Binding',
+      metadata: { name: 'bound' },
+      target: { name: 'mill-b1' },
+    }
+    expect((await cluster.send('POST', `${pods}/bound/binding`, binding)).status).toBe(201)
+    const again = await cluster.send('POST', `${pods}/bound/binding`, binding)
+    expect([again.status, again.body.message]).toEqual([
+      409,
+      'Operation cannot be fulfilled on pods/binding "bound": pod bound is already assigned to node "mill-b1"',
+    ])
+    await cluster.send('DELETE', `${pods}/bound?gracePeriodSeconds=0`)
+    expect((await cluster.send('GET', `${pods}/bound`)).status).toBe(404)
+  })
+})

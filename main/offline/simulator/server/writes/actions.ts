@@ -1,0 +1,89 @@
+import { createHash } from 'node:crypto'
+import { at, fieldsOf, type Json, type JsonObject, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { stampOf } from '../../lifecycle/deletion.ts'
+import { integer, text } from '../../tables/index.ts'
+import { StatusError } from '../status.ts'
+
+/** A pod on the node that a Binding names. @param now milliseconds since the epoch. @throws StatusError 400, 409 */
+export function bound(pod: KubeObject, binding: JsonObject, now: number): KubeObject {
+  const { name } = pod.metadata
+  const node = text(at(binding, 'target', 'name'))
+  const conflict = (why: string): StatusError =>
+    new StatusError(409, 'Conflict', `Operation cannot be fulfilled on pods/binding "${name}": ${why}`, {
+      details: { name, kind: 'pods/binding' },
+    })
+  if (pod.metadata.deletionTimestamp !== undefined)
+    throw conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
+  const before = text(at(pod, 'spec', 'nodeName'))
+  if (before !== '') throw conflict(`pod ${name} is already assigned to node "${before}"`)
+  const condition = {
+    type: 'PodScheduled',
+    status: 'True',
+    lastProbeTime: null,
+    lastTransitionTime: stampOf(now),
+  }
+  const others = listOf(at(pod, 'status', 'conditions')).filter(each => at(each, 'type') !== 'PodScheduled')
+  return {
+    ...pod,
+    spec: { ...fieldsOf(pod.spec), nodeName: node },
+    status: { ...fieldsOf(pod.status), conditions: [...others, condition] },
+  }
+}
+
+/** A Scale as it is sent: a wish for none is left out, as Go leaves out what is zero. */
+export function shownScale(scale: Readonly<Record<string, unknown>>): object {
+  return at(scale, 'spec', 'replicas') === 0 ? { ...scale, spec: {} } : scale
+}
+
+/** Seconds that a token lasts when nobody says how long. */
+const usualLife = 3600
+
+/** A TokenRequest with a token in it that no server takes, and that says so. @param now milliseconds since the epoch */
+export function simulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
+  const spec = fieldsOf(request.spec) as JsonObject
+  const seconds = integer(spec.expirationSeconds, usualLife)
+  const { namespace = '', name, uid = '' } = account.metadata
+  const subject = `system:serviceaccount:${namespace}:${name}`
+  const mark = createHash('sha256').update(`${uid}${now}`).digest('hex').slice(0, 16)
+  const audiences = listOf(spec.audiences).length > 0 ? spec.audiences : ['https://kubernetes.default.svc']
+  return {
+    ...request,
+    metadata: { name, namespace, creationTimestamp: stampOf(now) },
+    spec: { ...spec, audiences: audiences as Json, expirationSeconds: seconds },
+    status: {
+      token: `simulated-token-of-the-sample-cluster.${subject}.${mark}`,
+      expirationTimestamp: stampOf(now + seconds * 1000),
+    },
+  }
+}
+
+/** A new Job selects its own pods, by labels that its template gets too. Source: kubernetes/pkg/registry/batch/job/strategy.go. */
+export function withOwnSelector(job: JsonObject): JsonObject {
+  const spec = fieldsOf(job.spec) as JsonObject
+  if (spec.manualSelector === true) return job
+  const { uid, name } = fieldsOf(job.metadata) as { readonly uid?: string; readonly name?: string }
+  const template = fieldsOf(spec.template) as JsonObject
+  const metadata = fieldsOf(template.metadata) as JsonObject
+  const labels = {
+    'batch.kubernetes.io/controller-uid': uid ?? '',
+    'batch.kubernetes.io/job-name': name ?? '',
+    'controller-uid': uid ?? '',
+    'job-name': name ?? '',
+  }
+  const said = fieldsOf(job.metadata) as JsonObject
+  const templateLabels = { ...(fieldsOf(metadata.labels) as JsonObject), ...labels }
+  const isLabelled = Object.keys(fieldsOf(said.labels)).length > 0
+  return {
+    ...job,
+    // A job without labels has those of its template, by default.
+    metadata: isLabelled ? said : { ...said, labels: templateLabels },
+    spec: {
+      ...spec,
+      selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': uid ?? '' } },
+      template: {
+        ...template,
+        metadata: { ...metadata, labels: templateLabels },
+      },
+    },
+  }
+}

@@ -1,0 +1,192 @@
+import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
+import { count, integer, text } from './cells.ts'
+import { ageCell, humanDuration } from './duration.ts'
+import { accessModesCell, createdAt, type Printer } from './print.ts'
+
+const age = (object: KubeObject, now: number): string => ageCell(object.metadata.creationTimestamp, now)
+
+function nodeStatus(node: KubeObject): string {
+  const ready = listOf(at(node, 'status', 'conditions')).find(condition => at(condition, 'type') === 'Ready')
+  const states = [
+    ready === undefined ? 'Unknown' : at(ready, 'status') === 'True' ? 'Ready' : 'NotReady',
+    ...(at(node, 'spec', 'unschedulable') === true ? ['SchedulingDisabled'] : []),
+  ]
+  return states.join(',')
+}
+
+function nodeRoles(node: KubeObject): string {
+  const prefix = 'node-role.kubernetes.io/'
+  const roles = new Set<string>()
+  for (const [key, value] of Object.entries(fieldsOf(node.metadata.labels))) {
+    if (key.startsWith(prefix) && key.length > prefix.length) roles.add(key.slice(prefix.length))
+    else if (key === 'kubernetes.io/role' && value !== '') roles.add(text(value))
+  }
+  return roles.size === 0 ? '<none>' : [...roles].sort().join(',')
+}
+
+const printNode: Printer = (node, now) => {
+  const address = (type: string): string =>
+    text(
+      at(
+        listOf(at(node, 'status', 'addresses')).find(entry => at(entry, 'type') === type),
+        'address',
+      ),
+      '<none>',
+    )
+  const architecture = text(at(node, 'status', 'nodeInfo', 'architecture'))
+  const fact = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
+  return [
+    nodeStatus(node),
+    nodeRoles(node),
+    age(node, now),
+    text(at(node, 'status', 'nodeInfo', 'kubeletVersion')),
+    address('InternalIP'),
+    address('ExternalIP'),
+    fact('osImage'),
+    architecture === '' ? fact('kernelVersion') : `${fact('kernelVersion')} (${architecture})`,
+    fact('containerRuntimeVersion'),
+  ]
+}
+
+const phaseOf = (object: KubeObject): string =>
+  object.metadata.deletionTimestamp === undefined ? text(at(object, 'status', 'phase')) : 'Terminating'
+
+const printVolume: Printer = (object, now) => {
+  const claim = at(object, 'spec', 'claimRef')
+  return [
+    text(at(object, 'spec', 'capacity', 'storage'), '0'),
+    accessModesCell(at(object, 'spec', 'accessModes')),
+    text(at(object, 'spec', 'persistentVolumeReclaimPolicy')),
+    phaseOf(object),
+    claim === undefined ? '' : `${text(at(claim, 'namespace'))}/${text(at(claim, 'name'))}`,
+    text(at(object, 'spec', 'storageClassName')),
+    text(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
+    text(at(object, 'status', 'reason')),
+    age(object, now),
+    text(at(object, 'spec', 'volumeMode'), '<unset>'),
+  ]
+}
+
+const printClaim: Printer = (object, now) => {
+  const isBound = text(at(object, 'spec', 'volumeName')) !== ''
+  return [
+    phaseOf(object),
+    text(at(object, 'spec', 'volumeName')),
+    isBound ? text(at(object, 'status', 'capacity', 'storage'), '0') : '',
+    isBound ? accessModesCell(at(object, 'status', 'accessModes')) : '',
+    text(at(object, 'spec', 'storageClassName')),
+    text(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
+    age(object, now),
+    text(at(object, 'spec', 'volumeMode'), '<unset>'),
+  ]
+}
+
+const printStorageClass: Printer = (object, now) => [
+  text(at(object, 'provisioner')),
+  text(at(object, 'reclaimPolicy'), 'Delete'),
+  text(at(object, 'volumeBindingMode'), 'Immediate'),
+  at(object, 'allowVolumeExpansion') === true,
+  age(object, now),
+]
+
+function quotaCells(quota: KubeObject): readonly [string, string] {
+  const used = fieldsOf(at(quota, 'status', 'used'))
+  const hard = fieldsOf(at(quota, 'status', 'hard'))
+  const cell = (isLimit: boolean): string =>
+    Object.keys(hard)
+      .sort()
+      .filter(name => name.startsWith('limits') === isLimit)
+      .map(name => `${name}: ${text(used[name])}/${text(hard[name])}`)
+      .join(', ')
+  return [cell(false), cell(true)]
+}
+
+const printEvent: Printer = (event, now) => {
+  const series = at(event, 'series')
+  const eventTime = at(event, 'eventTime')
+  const first = ageCell(at(event, 'firstTimestamp') ?? eventTime, now)
+  const lastSeen = at(event, 'lastTimestamp')
+  const last = lastSeen === undefined || lastSeen === null ? first : ageCell(lastSeen, now)
+  const component = text(at(event, 'source', 'component'), text(at(event, 'reportingComponent')))
+  const host = text(at(event, 'source', 'host'), text(at(event, 'reportingInstance')))
+  const kind = text(at(event, 'involvedObject', 'kind')).toLowerCase()
+  const name = text(at(event, 'involvedObject', 'name'))
+  return [
+    series === undefined ? last : ageCell(at(series, 'lastObservedTime'), now),
+    text(at(event, 'type')),
+    text(at(event, 'reason')),
+    name === '' ? kind : `${kind}/${name}`,
+    text(at(event, 'involvedObject', 'fieldPath')),
+    host === '' ? component : `${component}, ${host}`,
+    text(at(event, 'message')).trim(),
+    first,
+    integer(at(series, 'count'), integer(at(event, 'count')) || 1),
+    event.metadata.name ?? '',
+  ]
+}
+
+const printSigningRequest: Printer = (object, now) => {
+  const types = listOf(at(object, 'status', 'conditions')).map(condition => at(condition, 'type'))
+  const seconds = integer(at(object, 'spec', 'expirationSeconds'))
+  const states = [
+    ['Denied', 'Approved'].find(type => types.includes(type)) ?? 'Pending',
+    ...(types.includes('Failed') ? ['Failed'] : []),
+    ...(text(at(object, 'status', 'certificate')) === '' ? [] : ['Issued']),
+  ]
+  return [
+    age(object, now),
+    text(at(object, 'spec', 'signerName'), '<none>'),
+    text(at(object, 'spec', 'username')),
+    seconds === 0 ? '<none>' : humanDuration(seconds * 1000),
+    states.join(','),
+  ]
+}
+
+const printFlowSchema: Printer = (object, now) => {
+  const dangling = listOf(at(object, 'status', 'conditions')).find(each => at(each, 'type') === 'Dangling')
+  return [
+    text(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
+    integer(at(object, 'spec', 'matchingPrecedence')),
+    text(at(object, 'spec', 'distinguisherMethod', 'type'), '<none>'),
+    age(object, now),
+    text(at(dangling, 'status'), '?'),
+  ]
+}
+
+const printPriorityLevel: Printer = (object, now) => {
+  const limited = at(object, 'spec', 'limited')
+  const { queues, handSize, queueLengthLimit } = fieldsOf(at(limited, 'limitResponse', 'queuing'))
+  return [
+    text(at(object, 'spec', 'type')),
+    ...[at(limited, 'nominalConcurrencyShares'), queues, handSize, queueLengthLimit].map(value =>
+      typeof value === 'number' ? value : '<none>',
+    ),
+    age(object, now),
+  ]
+}
+
+export const clusterPrinters: Readonly<Record<string, Printer>> = {
+  'flowcontrol.apiserver.k8s.io/flowschemas': printFlowSchema,
+  'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations': printPriorityLevel,
+  'certificates.k8s.io/certificatesigningrequests': printSigningRequest,
+  '/configmaps': (object, now) => [
+    count(at(object, 'data')) + count(at(object, 'binaryData')),
+    age(object, now),
+  ],
+  '/secrets': (object, now) => [text(at(object, 'type')), count(at(object, 'data')), age(object, now)],
+  '/serviceaccounts': (object, now) => [age(object, now)],
+  '/namespaces': (object, now) => [text(at(object, 'status', 'phase')), age(object, now)],
+  '/nodes': printNode,
+  '/persistentvolumes': printVolume,
+  '/persistentvolumeclaims': printClaim,
+  '/resourcequotas': (object, now) => [...quotaCells(object), age(object, now)],
+  '/limitranges': object => [createdAt(object)],
+  'storage.k8s.io/storageclasses': printStorageClass,
+  'coordination.k8s.io/leases': (object, now) => [
+    text(at(object, 'spec', 'holderIdentity')),
+    age(object, now),
+  ],
+}
+
+/** An event's row begins with the time, not with the name. */
+export const printEventRow = printEvent

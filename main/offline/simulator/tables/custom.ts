@@ -1,0 +1,57 @@
+import { at, listOf } from '#shared/kube/index.ts'
+import { printerOf } from '#shared/printing/printer.ts'
+import { text } from './cells.ts'
+import { ageCell } from './duration.ts'
+import type { Cell, Printer } from './print.ts'
+
+/** A column of a table, as the API server describes it. */
+export interface ColumnDefinition {
+  readonly name: string
+  readonly type: string
+  readonly format: string
+  readonly description: string
+  readonly priority: number
+}
+
+interface CustomTable {
+  readonly columns: readonly ColumnDefinition[]
+  readonly print: Printer
+}
+
+const ageColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }
+
+/** What a version of a custom resource shows; `Age` alone where its definition names nothing. */
+export function customTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
+  const declared = listOf(at(version, 'additionalPrinterColumns'))
+  const definitions = declared.length === 0 ? [ageColumn] : declared
+  const columns = definitions.map(definition => ({
+    ...columnOf(definition),
+    jsonPath: text(at(definition, 'jsonPath')),
+  }))
+  const printer = printerOf(columns)
+  return {
+    columns: [nameColumn, ...definitions.map(columnOf)],
+    print: (object, now) =>
+      printer
+        .cells(object)
+        .slice(1)
+        .map((cell, index) =>
+          columns[index]?.type === 'date' && cell !== null ? ageCell(cell, now) : (cell as Cell),
+        ),
+  }
+}
+
+function columnOf(definition: unknown): ColumnDefinition {
+  const priority = at(definition, 'priority')
+  const path = text(at(definition, 'jsonPath')).replace(/^\.+/, '')
+  return {
+    name: text(at(definition, 'name')),
+    type: text(at(definition, 'type')),
+    format: text(at(definition, 'format')),
+    description: text(
+      at(definition, 'description'),
+      `Custom resource definition column (in JSONPath format): .${path}`,
+    ),
+    priority: typeof priority === 'number' ? priority : 0,
+  }
+}

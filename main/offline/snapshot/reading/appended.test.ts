@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest'
+import { stringify } from 'yaml'
+import { configMap, configMapYaml, folderForEachTest } from '#test/support/snapshotReader.ts'
+
+const folder = folderForEachTest()
+const read = async (text: string) => folder.read([await folder.write('a.yaml', text)])
+const list = (...names: string[]): string =>
+  stringify({ apiVersion: 'v1', items: names.map(name => configMap(name)), kind: 'List', metadata: {} })
+
+it.each([
+  ['two Lists', list('a') + list('b')],
+  ['an empty List in between', list('a') + list() + list('b')],
+  ['an empty List first', list() + list('a', 'b')],
+  ['an object after a List', list('a') + configMapYaml('b')],
+  ['two objects', configMapYaml('a') + configMapYaml('b')],
+  ['a List after an object', configMapYaml('a') + list('b')],
+  ['Windows line ends', (list('a') + list('b')).replaceAll('\n', '\r\n')],
+  [
+    'Lists that start with kind',
+    [list('a'), list('b')].map(text => `kind: List\n${text.replace('kind: List\n', '')}`).join(''),
+  ],
+])('reads appended output without separators: %s', async (_what, text) => {
+  expect(await read(text)).toMatchObject({
+    problems: [],
+    all: ['/configmaps a/a', '/configmaps a/b', '/namespaces /a'],
+  })
+})
+
+it.each([
+  ['an object', configMapYaml('a')],
+  ['a List', list('a')],
+])('does not assign the first field of an appended StorageClass to %s', async (_what, first) => {
+  const storageClass = `allowedTopologies:\n- {}\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: b}\n`
+  expect((await read(first + storageClass)).problems).toEqual([
+    expect.stringMatching(/Duplicate key "apiVersion".*separate the objects with ---/),
+  ])
+})
+
+it('reports a truncated List before an appended one', async () => {
+  const { problems, objects } = await read(list('a').replace(/kind: List.*/s, '') + list('b'))
+  expect(problems).toEqual([expect.stringMatching(/^a.yaml:1 .*may be truncated/)])
+  expect(objects).toBe(2)
+})
+
+it('reports an error after the items at its line in the file', async () => {
+  expect((await read(`${list('a')}metadata: {}\n`)).problems).toEqual([
+    expect.stringContaining('a.yaml:12 Duplicate key "metadata" on lines 11 and 12.'),
+  ])
+  const json = `{"items": [\n${JSON.stringify(configMap('a'))}\n],\n"kind": "List" "x"\n}`
+  expect((await folder.read([await folder.write('a.json', json)])).problems).toEqual([
+    expect.stringMatching(/^a.json:4 /),
+  ])
+})

@@ -1,0 +1,70 @@
+import { text } from 'node:stream/consumers'
+import { describe, expect, it } from 'vitest'
+import { tarOf, zipOf } from '#test/support/snapshotReader.ts'
+import { ForwardReader, tarHeaders, zipHeaders } from './archiveHeaders.ts'
+import { isHiddenEntry } from './fileUse.ts'
+
+/** The names need plain, prefixed and pax headers, and the zip's directory is larger than one read. */
+const files = Object.fromEntries(
+  Array.from({ length: 900 }, (_, index) => [
+    `${'folder/'.repeat(index % 50)}${index}.yaml`,
+    String(index).repeat(index % 300),
+  ]),
+)
+
+function readerOf(bytes: Buffer, chunkSize = bytes.length) {
+  const chunks = []
+  for (let at = 0; at < bytes.length; at += chunkSize) chunks.push(bytes.subarray(at, at + chunkSize))
+  return new ForwardReader(chunks.values())
+}
+
+const directoryOf = (zip: Buffer) => zip.subarray(zip.indexOf('PK\x01\x02'))
+
+async function sizesOf(batches: ReturnType<typeof zipHeaders>) {
+  const sizes = []
+  for await (const batch of batches) sizes.push(...batch.map(({ name, size }) => [name, size]))
+  return sizes
+}
+
+describe.each([333, 512, 70_001, 10_000_000])('in chunks of %i bytes', chunkSize => {
+  it('finds the name and content of each file in a tar', async () => {
+    const reader = readerOf(await tarOf(files), chunkSize)
+    const found = []
+    for await (const batch of tarHeaders(reader))
+      for (const { name, size, at, isFile } of batch)
+        if (isFile) found.push([name, await text(reader.range(at, size))])
+    expect(found).toEqual(Object.entries(files))
+  })
+
+  it('finds the name and size of each file in a zip', async () => {
+    expect(await sizesOf(zipHeaders(readerOf(directoryOf(zipOf(files)), chunkSize)))).toEqual(
+      Object.entries(files).map(([name, content]) => [name, content.length]),
+    )
+  })
+})
+
+it.each([
+  ['00000000017\0', [['a', 15]]],
+  ['         17 ', [['a', 15]]],
+  ['777777777777', [['a', 2 ** 36 - 1]]],
+  ['\x80\0\0\0\0\0\0\x05\0\0\0\0', [['a', 5 * 2 ** 32]]],
+  ['-0000000017\0', []],
+])('reads the tar size field %j', async (field, expected) => {
+  const tar = await tarOf({ a: '' })
+  tar.write(field, 124, 'latin1')
+  expect(await sizesOf(tarHeaders(readerOf(tar)))).toEqual(expected)
+})
+
+it('finds a zip64 size after another extra field', async () => {
+  const extra = Buffer.from('5554010000' + '010008000700000005000000', 'hex')
+  const entry = Buffer.concat([directoryOf(zipOf({ a: '' })).subarray(0, -22), extra])
+  entry.writeUInt32LE(0xffffffff, 24)
+  entry.writeUInt16LE(extra.length, 30)
+  expect(await sizesOf(zipHeaders(readerOf(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
+})
+
+it('recognizes hidden entries by any segment of their path', () => {
+  const hidden = ['.a', 'a/.git/b', './._a', 'a/..data/b', '...', '__MACOSX/a', 'a/__MACOSX']
+  const visible = ['a.yaml', './a', '../a', 'a/./b', 'a/..', '__MACOSX2/a', 'a__MACOSX/b']
+  expect([...hidden, ...visible].filter(isHiddenEntry)).toEqual(hidden)
+})

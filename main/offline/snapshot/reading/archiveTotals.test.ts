@@ -1,0 +1,136 @@
+import { buffer } from 'node:stream/consumers'
+import { gzipSync } from 'node:zlib'
+import { pack } from 'tar-stream'
+import { expect, it } from 'vitest'
+import {
+  type ArchiveFiles,
+  configMapYaml,
+  folderForEachTest,
+  tarOf,
+  tgzOf,
+  zipOf,
+} from '#test/support/snapshotReader.ts'
+import { defaultLimits } from './limits.ts'
+
+const folder = folderForEachTest()
+const limits = { ...defaultLimits, files: 6, expandedBytes: 1_000_000 }
+const objects = (count: number, prefix = 'n'): ArchiveFiles =>
+  Object.fromEntries(
+    Array.from({ length: count }, (_, index) => [`${prefix}${index}.yaml`, configMapYaml(`n${index}`)]),
+  )
+const formats = [
+  ['tar', tarOf],
+  ['tgz', tgzOf],
+  ['zip', zipOf],
+] as const
+const read = async (name: string, content: Uint8Array) =>
+  folder.read([await folder.write(name, content)], limits)
+const refused = (amount: string) => ({
+  objects: 0,
+  problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${amount}`)],
+})
+
+it.each(formats)('refuses a %s with too many files before reading any', async (type, pack) => {
+  expect(await read(`a.${type}`, await pack(objects(6)))).toMatchObject({ objects: 6, problems: [] })
+  expect(await read(`a.${type}`, await pack(objects(7)))).toMatchObject(refused('6 files'))
+  expect(await read(`a.${type}`, await pack(objects(7, 'long'.repeat(40))))).toMatchObject(refused('6 files'))
+})
+
+it.each(formats)('counts the files of archives inside a %s', async (type, pack) => {
+  for (const [innerType, packInner] of formats) {
+    const nested = async (count: number) =>
+      pack({ [`${'long'.repeat(40)}.${innerType}`]: await packInner(objects(count)), ...objects(1) })
+    expect(await read(`a.${type}`, await nested(4))).toMatchObject({ objects: 4, problems: [] })
+    expect(await read(`a.${type}`, await nested(5))).toMatchObject(refused('6 files'))
+  }
+})
+
+it('adds up the archives of a folder, and still reads its other files', async () => {
+  await folder.write('a.tar', await tarOf(objects(4)))
+  await folder.write('b.zip', zipOf(objects(4)))
+  await folder.write('c.yaml.gz', gzipSync(configMapYaml('c')))
+  expect(await folder.read([folder.path], limits)).toMatchObject({
+    objects: 1,
+    problems: [expect.stringMatching(/^b.zip .*6 files/), expect.stringMatching(/^a.tar .*6 files/)],
+  })
+})
+
+it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, pack) => {
+  const inner = await tarOf(objects(7))
+  const files = { 'a/': '', '.git/a.tar': inner, 'audit_logs/a.tar': inner, 'b.tar': await tarOf(objects(3)) }
+  expect(await read(`a.${type}`, await pack(files))).toMatchObject({ objects: 3, problems: [] })
+})
+
+it.each(formats)('counts the files of a large archive without an extension in a %s', async (type, pack) => {
+  const inner = await tarOf({ ...objects(7), padding: Buffer.alloc(2 ** 20) })
+  const file = await folder.write(`a.${type}`, await pack({ inner }))
+  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(refused('6 files'))
+})
+
+it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
+  const zip = zipOf({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
+  expect(await read('a.zip', zip)).toMatchObject({ objects: 1, problems: [] })
+  zip.writeUInt32LE(1, zip.indexOf('PK\x01\x02') + 16)
+  expect((await read('a.zip', zip)).problems).toContainEqual(
+    expect.stringMatching(/a.yaml.*checksum does not match/),
+  )
+})
+
+it('says to extract a zip that uses bzip2', async () => {
+  const zip = zipOf(objects(2))
+  zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
+  expect(await read('a.zip', zip)).toMatchObject({
+    objects: 1,
+    problems: [expect.stringMatching(/n0.yaml.*unsupported compression method. Extract/)],
+  })
+})
+
+it('enforces the limits while reading a small archive that its name does not reveal', async () => {
+  expect((await read('a.tar', await tarOf({ inner: await tarOf(objects(7)) }))).problems).toEqual([
+    expect.stringContaining('more than 6 files. The rest were skipped.'),
+  ])
+  const large = await tgzOf({ 'a.bin': Buffer.alloc(2_000_000) })
+  expect((await read('a.tar', await tarOf({ inner: large }))).problems).toEqual([
+    expect.stringContaining('GB. The rest was skipped.'),
+  ])
+})
+
+const withContent = (name: string): ArchiveFiles => ({
+  ...objects(1),
+  [`a/${name}`]: Buffer.alloc(600_000, '\n'),
+  [`b/${name}`]: Buffer.alloc(600_000, '\n'),
+})
+
+it.each([
+  ['a.bin', tgzOf],
+  ['a.yaml', zipOf],
+  ['a.yaml', tarOf],
+  ['pod/logs.txt', zipOf],
+])('refuses too much content in %s by its declared size', async (name, pack) => {
+  expect(await read('a', await pack(withContent(name)))).toMatchObject(refused('0 GB'))
+})
+
+it.each([
+  ['a.bin', tarOf],
+  ['a.log', zipOf],
+])('does not count the size of %s, which is never decompressed', async (name, pack) => {
+  expect(await read('a', await pack(withContent(name)))).toMatchObject({ objects: 1, problems: [] })
+})
+
+it.each([
+  ['tar', (bytes: Buffer) => bytes],
+  ['tgz', gzipSync],
+])('reports a %s that is cut between two files, and keeps the earlier ones', async (type, compress) => {
+  const firstTwo = (await tarOf(objects(3))).subarray(0, 2048)
+  expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
+    objects: 2,
+    problems: [expect.stringContaining('the archive is truncated')],
+  })
+})
+
+it('takes the size of a file from its pax header', async () => {
+  const packing = pack()
+  packing.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
+  packing.finalize()
+  expect(await read('a.tar', await buffer(packing as AsyncIterable<Buffer>))).toMatchObject(refused('0 GB'))
+})

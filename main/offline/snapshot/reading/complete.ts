@@ -1,0 +1,52 @@
+import { PackedObject, type SnapshotStore } from '#main/offline/simulator/store/index.ts'
+import { bareNamespace, defaultServiceAccount, reconciled } from '#shared/admission/trace/reconciled.ts'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { notInDump } from '#shared/errors/index.ts'
+import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'
+
+/** Every API server creates these. */
+const systemPriorities = { 'system-cluster-critical': 2_000_000_000, 'system-node-critical': 2_000_001_000 }
+
+/** Adds what a control plane would add to the objects of a snapshot that is assumed to be the whole cluster. */
+export function completeStore(store: SnapshotStore): void {
+  const list = (resource: string): readonly KubeObject[] => store.collection({ group: '', resource }).list()
+  const put = (group: string, resource: string, object: KubeObject): void => {
+    const { namespace = '', name } = object.metadata
+    const key = `${namespace}/${name}`
+    const metadata = { uid: `assumed-${resource}-${key}`, resourceVersion: '1', ...object.metadata }
+    const bytes = Buffer.from(JSON.stringify({ ...object, metadata }, exactNumbers))
+    store.loadPacked({ group, resource }, new PackedObject(key, bytes))
+  }
+  const add = (group: string, resource: string, object: KubeObject): void => {
+    const { namespace = '', name } = object.metadata
+    if (store.get({ group, resource }, namespace, name) === null) put(group, resource, object)
+  }
+  for (const namespace of list('namespaces')) {
+    const { name } = namespace.metadata
+    const isInferred = textAt(namespace, 'status', 'phase') === notInDump
+    put(
+      '',
+      'namespaces',
+      isInferred ? { ...bareNamespace(name), status: namespace.status } : reconciled(namespace),
+    )
+    add('', 'serviceaccounts', defaultServiceAccount(name))
+  }
+  for (const quota of list('resourcequotas')) put('', 'resourcequotas', reconciled(quota))
+  for (const range of list('limitranges')) {
+    const { object } = withDefaults({ group: '', version: 'v1', kind: 'LimitRange' }, objectOf(range))
+    put('', 'limitranges', object as unknown as KubeObject)
+  }
+  for (const [name, value] of Object.entries(systemPriorities))
+    add('scheduling.k8s.io', 'priorityclasses', {
+      apiVersion: 'scheduling.k8s.io/v1',
+      kind: 'PriorityClass',
+      metadata: { name },
+      value,
+      preemptionPolicy: 'PreemptLowerPriority',
+    })
+}
+
+/** In these kinds only quantities can exceed 2^53, and a quantity may be a string. */
+function exactNumbers(_key: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? String(value) : value
+}

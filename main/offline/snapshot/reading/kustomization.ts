@@ -1,0 +1,20 @@
+import { type Fields, stringOf, textAt } from '#shared/kube/index.ts'
+
+export function isKustomizationFile(label: string): boolean {
+  return /(?:^|[\\/]|» )kustomization(?:\.ya?ml)?$/i.test(label)
+}
+
+/**
+ * Kustomize's own configuration, in which `apiVersion` and `kind` are optional. The file name is not enough,
+ * because Flux objects are often in kustomization.yaml.
+ */
+export function isKustomizeConfig(value: Fields, label: string): boolean {
+  if (stringOf(value.apiVersion).startsWith('kustomize.config.k8s.io/'))
+    return stringOf(value.kind) === '' || textAt(value, 'metadata', 'name') === ''
+  return (
+    isKustomizationFile(label) &&
+    stringOf(value.apiVersion) === '' &&
+    ['', 'Kustomization', 'Component'].includes(stringOf(value.kind)) &&
+    !('spec' in value)
+  )
+}

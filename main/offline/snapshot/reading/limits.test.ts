@@ -1,0 +1,70 @@
+import { gzipSync } from 'node:zlib'
+import { expect, it } from 'vitest'
+import { configMap, configMapYaml, folderForEachTest, tarOf, zipOf } from '#test/support/snapshotReader.ts'
+import { DumpTooLarge } from './intake.ts'
+import { defaultLimits } from './limits.ts'
+import { Problems } from './problems.ts'
+import { readDump } from './readDump.ts'
+
+const folder = folderForEachTest()
+const limits = {
+  ...defaultLimits,
+  objectBytes: 10_000,
+  bytesWithoutObject: 100_000,
+  documentsWithoutObject: 100,
+}
+const yaml = (name: string): string => `---\n${configMapYaml(name)}---\n`
+const json = (name: string): string => `${JSON.stringify(configMap(name))}\n`
+const read = async (text: string) => folder.read([await folder.write('a.gz', gzipSync(text))], limits)
+
+it.each([
+  ['blank lines', yaml, '\n'],
+  ['comments', yaml, '# a\n'],
+  ['spaces', yaml, ' '],
+  ['separators', yaml, '---\n'],
+  ['blank documents', yaml, '---\n\n'],
+  ['blank lines in JSON', json, '\n'],
+  ['empty JSON values', json, '{}'],
+])('stops reading a file after too many %s', async (_what, object, filler) => {
+  const { all, problems } = await read(object('a') + filler.repeat(800_000 / filler.length) + object('b'))
+  expect(all).toEqual(['/configmaps a/a', '/namespaces /a'])
+  expect(problems[0]).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
+})
+
+it.each([yaml, json])('reads past a long container log: %#', async object => {
+  const log = `==== START logs ====\n${'a line of a log\n'.repeat(100_000)}==== END logs ====\n`
+  const file = await folder.write('a.gz', gzipSync(object('a') + log + object('b')))
+  expect(await folder.read([file], { ...limits, bytesWithoutObject: 600_000 })).toMatchObject({
+    problems: [],
+    objects: 2,
+  })
+})
+
+it.each([
+  ['b.yaml', '\n', /without a readable object/],
+  ['b.zip', 'PK\x03\x04', /zip file inside another archive/],
+])('reads the files of a tar after a refused %s', async (name, filler, message) => {
+  const tar = await tarOf({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
+  const file = await folder.write('a.tar', tar)
+  const { objects, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
+  expect(problems[0]).toMatch(message)
+  expect(objects).toBe(1)
+})
+
+it('shares the expansion allowance among the files of an archive', async () => {
+  const padded = (name: string): string => `${configMapYaml(name)}#${' '.repeat(60_000)}`
+  const zip = zipOf({ 'a.yaml': padded('a'), 'b.yaml': padded('b'), 'c.yaml': configMapYaml('c') })
+  const file = await folder.write('a.zip', zip)
+  expect(await folder.read([file], { ...defaultLimits, ratio: 50, ratioFrom: 100_000 })).toMatchObject({
+    all: ['/configmaps a/a', '/configmaps a/c', '/namespaces /a'],
+    problems: [expect.stringContaining('b.yaml The archive expands to more than 50 times its size.')],
+  })
+})
+
+it('does not call a file truncated when memory runs out', async () => {
+  const file = await folder.write('a.json', JSON.stringify({ items: [configMap('a'), configMap('b')] }))
+  const problems = new Problems()
+  const reading = readDump({ paths: [file], limits: { ...defaultLimits, keptBytes: 1 } }, problems)
+  await expect(reading).rejects.toThrow(DumpTooLarge)
+  expect(problems.kept).toEqual([])
+})

@@ -1,0 +1,217 @@
+import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
+import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
+import { logEnd, logStart } from './strayText.ts'
+import { YamlPart } from './yamlPart.ts'
+
+const newline = 0x0a
+const space = 0x20
+const dash = 0x2d
+const hash = 0x23
+const dot = 0x2e
+
+/**
+ * Splits a YAML stream into its documents, and the `items` of a list into texts of their own, by
+ * lines alone: a document begins with `---` in the first column, an item with a dash at the
+ * column of the first item. Neither can occur inside a value. Logs that `kubectl cluster-info dump`
+ * writes among its documents are skipped. A line is a range of a chunk, because a Buffer for each
+ * line would take ten times as long.
+ */
+export class YamlSplitter implements Splitter {
+  readonly #sink: SplitSink
+  readonly #limit: number
+  readonly #document = new YamlPart()
+  readonly #item = new YamlPart()
+  /** Start of a line that continues in the next chunk. */
+  #rest: Buffer[] = []
+  #restBytes = 0
+  #line = 0
+  #itemColumn = -1
+  #place: 'document' | 'items' | 'log' = 'document'
+  /** The document's first top-level key with its colon. Null before the first content. */
+  #firstKey: string | null = null
+  /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
+  #isComplete = false
+  /** The last key sorts before `apiVersion`, as `addressType` does, so it may belong to the next object. */
+  #isAfterEarlyKey = false
+  /** The lines of the items, which the document's own text lacks. */
+  #gap = { afterLine: 0, lines: 0 }
+  #hadItems = false
+  #isInItem = false
+  /** The part that exceeded the limit. Its remaining lines are dropped. */
+  readonly #tooLarge = { document: false, item: false }
+  #isAfterEndMarker = false
+
+  constructor(sink: SplitSink, limit: number) {
+    this.#sink = sink
+    this.#limit = limit
+  }
+
+  get isInLog(): boolean {
+    return this.#place === 'log'
+  }
+
+  push(chunk: Buffer): void {
+    let from = 0
+    for (let at = lineEnd(chunk, 0); at >= 0; at = lineEnd(chunk, from)) {
+      if (this.#rest.length === 0) this.#take(chunk, from, at + 1)
+      else this.#takeRest(chunk.subarray(from, at + 1))
+      from = at + 1
+    }
+    // Of a line that is too long, the start is enough.
+    if (from === chunk.length || this.#restBytes > this.#limit) return
+    this.#rest.push(chunk.subarray(from))
+    this.#restBytes += chunk.length - from
+  }
+
+  end(): void {
+    if (this.#rest.length > 0) this.#takeRest(Buffer.alloc(0))
+    this.#endDocument()
+  }
+
+  #takeRest(piece: Buffer): void {
+    const line = Buffer.concat([...this.#rest, piece])
+    this.#rest = []
+    this.#restBytes = 0
+    this.#take(line, 0, line.length)
+  }
+
+  #take(chunk: Buffer, from: number, to: number): void {
+    this.#line++
+    if (this.#place === 'log') {
+      if (startsWith(chunk, from, logEnd)) this.#place = 'document'
+      return
+    }
+    const column = columnOf(chunk, from)
+    if (column === 0 && this.#takeMarker(chunk, from, to)) return
+    if (this.#isAfterEndMarker && column >= 0 && !startsWith(chunk, from, '%')) {
+      this.#isAfterEndMarker = false
+      this.#sink.problem(this.#line, syntaxMessages.afterEnd)
+    }
+    if (this.#place === 'items' && this.#takeInItems(chunk, from, to, column)) {
+      this.#gap.lines++
+      return
+    }
+    if (column === 0) this.#noteKey(chunk, from, to)
+    this.#add('document', chunk, from, to)
+  }
+
+  #noteKey(chunk: Buffer, from: number, to: number): void {
+    // `kubectl get -o yaml >> file` appends an object or a List without a separator.
+    if (
+      this.#isComplete &&
+      !this.#isAfterEarlyKey &&
+      this.#firstKey &&
+      startsWith(chunk, from, this.#firstKey)
+    )
+      this.#endDocument()
+    if (chunk[from] !== dash) this.#isAfterEarlyKey = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70
+    const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
+    this.#isComplete ||= isItems || startsWith(chunk, from, 'metadata:')
+    if (this.#firstKey !== null && !isItems) return
+    const text = chunk.toString('latin1', from, Math.min(to, from + 200))
+    this.#firstKey ??= /^(?:apiVersion|kind|items):/.exec(text)?.[0] ?? ''
+    if (this.#hadItems || to - from >= 200 || !/^("items"|items):\s*(#.*)?$/.test(text.trimEnd())) return
+    this.#place = 'items'
+    this.#itemColumn = -1
+    this.#gap = { afterLine: this.#line, lines: 0 }
+  }
+
+  /** Returns true for a line between two documents, or before a log. */
+  #takeMarker(chunk: Buffer, from: number, to: number): boolean {
+    const first = chunk[from]
+    const isTriple = chunk[from + 1] === first && chunk[from + 2] === first
+    if (!isTriple) return false
+    const fourth = chunk[from + 3]
+    if (first === dash && (isEndOrSpace(fourth) || fourth === hash)) {
+      this.#endDocument()
+      // `--- {a: 1}`: the document may begin on this line.
+      let start = from + 3
+      while (chunk[start] === space || chunk[start] === 0x09) start++
+      if (columnOf(chunk, start) >= 0) this.#add('document', chunk, from + 3, to)
+      return true
+    }
+    if (first === dot && isEndOrSpace(fourth)) {
+      this.#endDocument()
+      this.#isAfterEndMarker = true
+      return true
+    }
+    if (!startsWith(chunk, from, logStart)) return false
+    this.#endDocument()
+    this.#place = 'log'
+    this.#sink.log()
+    return true
+  }
+
+  /** Returns false if the items are over and the line belongs to the document. */
+  #takeInItems(chunk: Buffer, from: number, to: number, column: number): boolean {
+    if (column >= 0) {
+      const isDash = chunk[from + column] === dash && isEndOrSpace(chunk[from + column + 1])
+      if (this.#itemColumn < 0 && isDash) this.#itemColumn = column
+      if (isDash && column === this.#itemColumn) {
+        this.#endItem()
+        this.#isInItem = true
+      } else if (!this.#isInItem || column <= this.#itemColumn) {
+        this.#endItem()
+        this.#place = 'document'
+        return false
+      }
+    }
+    if (this.#isInItem) this.#add('item', chunk, from, to)
+    return true
+  }
+
+  #add(name: 'document' | 'item', chunk: Buffer, from: number, to: number): void {
+    if (this.#tooLarge[name]) return
+    const part = name === 'item' ? this.#item : this.#document
+    part.add(chunk, from, to, this.#line)
+    if (part.bytes <= this.#limit) return
+    this.#tooLarge[name] = true
+    part.clear()
+    this.#sink.problem(part.line, tooLargeMessage(this.#limit))
+  }
+
+  #endItem(): void {
+    if (!this.#isInItem) return
+    if (!this.#tooLarge.item) this.#sink.item(this.#item.take(), this.#item.line)
+    this.#hadItems = true
+    this.#isInItem = false
+    this.#tooLarge.item = false
+  }
+
+  #endDocument(): void {
+    this.#endItem()
+    const document = this.#document
+    if (document.bytes > 0 && this.#hadItems) this.#sink.head(document.take(), document.line, this.#gap)
+    else if (document.bytes > 0) this.#sink.value(document.take(), document.line)
+    this.#tooLarge.document = false
+    this.#firstKey = null
+    this.#isComplete = false
+    this.#hadItems = false
+    this.#isAfterEndMarker = false
+    this.#place = 'document'
+  }
+}
+
+/** Position of the next line feed, or -1. For a short line, a loop is much faster than `indexOf`. */
+function lineEnd(chunk: Buffer, from: number): number {
+  const near = Math.min(from + 16, chunk.length)
+  for (let at = from; at < near; at++) if (chunk[at] === newline) return at
+  return chunk.indexOf(newline, near)
+}
+
+/** Column of the first character; -1 for a line that is empty or a comment. */
+function columnOf(chunk: Buffer, from: number): number {
+  let at = from
+  while (chunk[at] === space) at++
+  const first = chunk[at]
+  return first === undefined || first === newline || first === 0x0d || first === hash ? -1 : at - from
+}
+
+function isEndOrSpace(byte: number | undefined): boolean {
+  return byte === undefined || byte === space || byte === newline || byte === 0x0d || byte === 0x09
+}
+
+function startsWith(chunk: Buffer, from: number, text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (chunk[from + at] !== text.charCodeAt(at)) return false
+  return true
+}

@@ -1,0 +1,53 @@
+import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { SnapshotProblem } from '#shared/ipc/index.ts'
+
+/** What a thread is started with. */
+export type WorkerStart =
+  | {
+      readonly serves: 'sample'
+      readonly socketPath: string
+      readonly still: boolean
+      readonly seed: number
+    }
+  | {
+      readonly serves: 'dump'
+      readonly socketPath: string
+      readonly paths: readonly string[]
+      /** Name of the dump in sentences. */
+      readonly name: string
+      /** The files are the whole cluster: a kind without objects is empty. */
+      readonly assumeComplete?: boolean
+    }
+
+export interface DumpProgress {
+  readonly files: number
+  readonly objects: number
+  readonly bytes: number
+  readonly bytesTotal: number | null
+}
+
+export interface DumpReport {
+  readonly problems: readonly SnapshotProblem[]
+  readonly problemCount: number
+  readonly notes: readonly string[]
+  readonly warnings?: readonly string[]
+}
+
+export type FromWorker =
+  | { readonly kind: 'ready' }
+  | { readonly kind: 'log'; readonly text: string }
+  | { readonly kind: 'progress'; readonly progress: DumpProgress }
+  | {
+      readonly kind: 'read'
+      readonly files: number
+      readonly objects: number
+      readonly kinds: number
+      readonly held: readonly string[]
+      readonly newest: number
+      readonly isDamaged: boolean
+      readonly report: DumpReport
+    }
+  | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: DumpReport }
+
+export const defaultWorkerUrl: URL = workerUrl(import.meta.url, 'snapshot-worker')

@@ -1,0 +1,56 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import path from 'node:path'
+import { AppError, errorMessage } from '#shared/errors/index.ts'
+
+export interface NewFile {
+  /** Absolute, or below the home folder with `~/`. */
+  readonly folder: string
+  readonly name: string
+  readonly content: Uint8Array | string
+  /** What it is, as the subject of a sentence. */
+  readonly what: string
+}
+
+/**
+ * Writes a file that was not there before. One of its name stays as it is; the new one gets a number.
+ * @returns the path of the file, which only its owner may read
+ * @throws AppError `invalid` where the folder is no absolute one, `badConfig` when it cannot be written
+ */
+export async function writeNewFile({ folder, name, content, what }: NewFile): Promise<string> {
+  const place = absoluteFolder(folder)
+  const file = path.basename(name)
+  if (['', '.', '..'].includes(file))
+    throw new AppError({ kind: 'invalid', message: `“${name}” is not a valid file name.` })
+  try {
+    await mkdir(place, { recursive: true, mode: 0o700 })
+    return await writeNumbered(path.join(place, file), content)
+  } catch (error) {
+    const reason = errorMessage(error)
+    throw new AppError({ kind: 'badConfig', message: `${what} could not be saved: ${reason}.` })
+  }
+}
+
+function absoluteFolder(folder: string): string {
+  const expanded = folder.replace(/^~(?=[/\\]|$)/, homedir())
+  if (path.isAbsolute(expanded)) return path.normalize(expanded)
+  throw new AppError({
+    kind: 'invalid',
+    message: `“${folder}” is not an absolute path. Start it with / or ~/.`,
+  })
+}
+
+async function writeNumbered(file: string, content: Uint8Array | string): Promise<string> {
+  for (let attempt = 1; ; attempt++) {
+    const name = attempt === 1 ? file : file.replace(/((?:(?:\.tar)?\.[^./\\]+)?)$/, `-${attempt}$1`)
+    try {
+      await writeFile(name, content, { flag: 'wx', mode: 0o600 })
+      return name
+    } catch (error) {
+      const { code, syscall } = error as NodeJS.ErrnoException
+      // A truncated file could be mistaken for a complete one.
+      if (syscall === 'write') await rm(name, { force: true })
+      if (code !== 'EEXIST' || attempt >= 100) throw error
+    }
+  }
+}

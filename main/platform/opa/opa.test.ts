@@ -1,0 +1,148 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import type { RegoAnswer, RegoProgram } from '#shared/admission/engines/model.ts'
+import { Opa, type OpaOptions } from './opa.ts'
+import { findOpa } from './program.ts'
+
+const hasOpa = findOpa('', process.env.PATH ?? '') !== null
+const withOpa = test.runIf(hasOpa || process.env.CI !== undefined)
+
+async function run(
+  body: string,
+  inputs: readonly unknown[] = [{}],
+  options: Partial<OpaOptions & RegoProgram> = {},
+): Promise<readonly (RegoAnswer | undefined)[]> {
+  const program = {
+    rego: `package example\n${body}`,
+    libs: options.libs ?? [],
+    version: options.version ?? 'v0',
+  }
+  const queries = inputs.map((input, index) => ({
+    key: String(index),
+    batchKey: '',
+    program,
+    input: JSON.stringify(input),
+    inventory: '{"limit":1}',
+  }))
+  const answers = await new Opa({
+    configuredPath: () => '',
+    env: process.env,
+    timeoutMs: 60_000,
+    ...options,
+  }).evaluate(queries)
+  return queries.map(({ key }) => answers.get(key))
+}
+
+withOpa('answers each input of a batch, with libraries and the inventory', async () => {
+  const body = 'import data.lib.a\nviolation[{"msg": a.text}] { input.n > data.inventory.limit }'
+  expect(await run(body, [{ n: 2 }, { n: 1 }], { libs: ['package lib.a\ntext := "too many"'] })).toEqual([
+    { type: 'violations', messages: ['too many'] },
+    { type: 'violations', messages: [] },
+  ])
+})
+
+withOpa('names a missing temporary folder', async () => {
+  const folder = join(tmpdir(), crypto.randomUUID())
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('TMPDIR', folder).stubEnv('TEMP', folder)
+  expect(await run('violation[{"msg": "m"}] { true }')).toEqual([
+    { type: 'unavailable', why: expect.stringContaining(`${folder} is missing`) },
+  ])
+})
+
+withOpa('runs Rego v1', async () => {
+  expect(await run('violation contains {"msg": "m"} if true', [{}], { version: 'v1' })).toEqual([
+    { type: 'violations', messages: ['m'] },
+  ])
+})
+
+withOpa('limits a run-time error to the input that causes it', async () => {
+  const answers = await run('x = 1\nx = input.n\nviolation[{"msg": "m"}] { x }', [
+    { n: 1 },
+    { n: 2 },
+    { n: 1 },
+  ])
+  expect(answers.map(answer => answer?.type)).toEqual(['violations', 'error', 'violations'])
+})
+
+withOpa('does not pass a template without a violation rule', async () => {
+  expect(await run('deny[{"msg": "m"}] { true }')).toMatchObject([
+    { type: 'unavailable', why: expect.stringContaining('no violation rule') },
+  ])
+})
+
+withOpa('reports a syntax error with its line', async () => {
+  expect(await run('violation[ {')).toMatchObject([
+    { type: 'error', message: expect.stringContaining('template.rego:2:') },
+  ])
+})
+
+// The calls are in rules that are never evaluated: the template must be refused when it is compiled.
+withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.match_schema({}, {})'])(
+  'refuses %s',
+  async call => {
+    expect(await run(`unused { ${call} }\nviolation[{"msg": "m"}] { true }`)).toEqual([
+      {
+        type: 'unavailable',
+        why: `The template calls ${call.split('(')[0]}, which Gatehouse does not provide.`,
+      },
+    ])
+  },
+)
+
+withOpa('stops a template at the timeout', async () => {
+  const body = 'violation[{"msg": "m"}] { r := numbers.range(1, 3000); r[_] + r[_] + r[_] < 0 }'
+  expect(await run(body, [{}], { timeoutMs: 300 })).toEqual([
+    { type: 'unavailable', why: 'opa did not finish within 0.3 s.' },
+  ])
+})
+
+const hugeString = `a := concat("", ["xxxxxxxxxx" | numbers.range(1, 2000)[_]]); count(replace(a, "x", a)) < 0`
+const outOfMemory = [{ type: 'unavailable', why: expect.stringContaining('memory limit of 100 MB') }]
+
+withOpa('stops a template at the memory limit', async () => {
+  expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`)).toEqual(outOfMemory)
+})
+
+withOpa('stops a template that builds a huge string in one allocation', async () => {
+  const repeated = (text: string) => `concat("", [${text} | numbers.range(1, 1000)[_]])`
+  const rule = `a := ${repeated('"x"')}; b := ${repeated('a')}; c := ${repeated('b')}; count(c) < 0`
+  expect(await run(`violation[{"msg": "m"}] { ${rule} }`)).toEqual(outOfMemory)
+})
+
+describe.skipIf(process.platform === 'win32')('behind a shim', () => {
+  async function shim(script: string): Promise<Partial<OpaOptions>> {
+    const folder = await mkdtemp(join(tmpdir(), 'gatehouse-shim-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    await writeFile(join(folder, 'opa'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const env = { ...process.env, ASDF_OPA_VERSION: '1', AWS_SECRET_ACCESS_KEY: 'secret' }
+    return { configuredPath: () => join(folder, 'opa'), env }
+  }
+
+  withOpa('passes PATH and the version manager’s variables, but no credentials', async () => {
+    const options = await shim('[ "$ASDF_OPA_VERSION$AWS_SECRET_ACCESS_KEY" = 1 ] && exec opa "$@"')
+    expect(await run('violation[{"msg": "m"}] { true }', [{}], options)).toEqual([
+      { type: 'violations', messages: ['m'] },
+    ])
+  })
+
+  withOpa('limits the memory of an opa that the shim runs as its child', async () => {
+    const options = await shim('opa "$@"; exit $?')
+    expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`, [{}], options)).toEqual(outOfMemory)
+  })
+
+  test('reports the shim’s exit code and error output', async () => {
+    expect(await run('', [{}], await shim('echo "No version is set" >&2; exit 126'))).toMatchObject([
+      { why: expect.stringContaining('exited with code 126 (No version is set)'), isOpaMissing: true },
+    ])
+  })
+})
+
+test.each([{ env: { PATH: '.' } }, { configuredPath: () => 'opa' }])(
+  'reports a missing program',
+  async options => {
+    expect(await run('', [{}], options)).toMatchObject([{ type: 'unavailable', isOpaMissing: true }])
+  },
+)

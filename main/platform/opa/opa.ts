@@ -1,0 +1,223 @@
+import { access, constants, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { LRUCache } from 'lru-cache'
+import type { RegoAnswer, RegoProgram, RegoQuery } from '#shared/admission/engines/model.ts'
+import { mapAtOnce } from '#shared/async/index.ts'
+import { at, fieldsOf, listAt, stringsOf, textAt, tryParseJson } from '#shared/kube/index.ts'
+import { findOpa, runOpa } from './program.ts'
+
+export interface OpaOptions {
+  /** The `opaPath` setting. Empty means that PATH is searched. */
+  readonly configuredPath: () => string
+  readonly env: Readonly<Record<string, string | undefined>>
+  /** For one process. */
+  readonly timeoutMs?: number
+}
+
+/** Built-ins that reach the network, files or the process. JSON schemas can refer to URLs and files. */
+const disabledBuiltIns = /^(http\.|net\.lookup|opa\.runtime|json\.(match|verify)_schema)/
+const maxBatch = 500
+const maxParallel = 2
+/** After a run-time error, a batch is split to find the inputs that cause it. This bounds the extra processes. */
+const maxRetries = 24
+
+interface Job {
+  readonly program: string
+  readonly capabilities: string
+  readonly signal: AbortSignal | undefined
+  retries: number
+}
+
+type Batch = readonly RegoQuery[]
+
+/** On standard error, the output of a shim or of the Go runtime can surround opa's JSON. */
+function jsonPart(text: string): string {
+  return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
+}
+
+/** Runs Rego queries in batches, one process for each template, and caches the answers. */
+export class Opa {
+  readonly #options: OpaOptions
+  readonly #answers = new LRUCache<string, RegoAnswer>({ max: 50_000, ttl: 300_000 })
+  readonly #capabilities = new Map<string, string>()
+
+  constructor(options: OpaOptions) {
+    this.#options = options
+  }
+
+  /** Returns an answer for each query, by key. @throws the signal's reason if it aborts */
+  async evaluate(
+    queries: readonly RegoQuery[],
+    signal?: AbortSignal,
+  ): Promise<ReadonlyMap<string, RegoAnswer>> {
+    const answers = new Map<string, RegoAnswer>()
+    const pending = new Map<string, RegoQuery>()
+    for (const query of queries) {
+      const cached = this.#answers.get(query.key)
+      if (cached === undefined) pending.set(query.key, query)
+      else answers.set(query.key, cached)
+    }
+    if (pending.size === 0) return answers
+    const setup = await this.#setUp(signal)
+    const groups = [...Map.groupBy(pending.values(), ({ batchKey }) => batchKey).values()]
+    await mapAtOnce(groups, maxParallel, async group => {
+      let failure = 'type' in setup ? setup : null
+      for (let start = 0; start < group.length; start += maxBatch) {
+        const batch = group.slice(start, start + maxBatch)
+        const results =
+          failure !== null || 'type' in setup
+            ? []
+            : await this.#runBatch(batch, { ...setup, signal, retries: maxRetries })
+        for (const [index, { key }] of batch.entries()) {
+          const answer = results[index] ?? failure ?? unexpectedOutput
+          answers.set(key, answer)
+          if (answer.type !== 'unavailable') this.#answers.set(key, answer)
+        }
+        // A template that reached a limit is not run again for the remaining inputs.
+        if (results.every(({ type }) => type === 'unavailable')) failure ??= results[0] ?? null
+      }
+    })
+    return answers
+  }
+
+  get #timeoutMs(): number {
+    return this.#options.timeoutMs ?? 10_000
+  }
+
+  async #setUp(signal: AbortSignal | undefined): Promise<Pick<Job, 'program' | 'capabilities'> | RegoAnswer> {
+    const configured = this.#options.configuredPath()
+    const { PATH, Path } = this.#options.env
+    const program = findOpa(configured, PATH ?? Path ?? '')
+    const missing = (why: string): RegoAnswer => ({ type: 'unavailable', why, isOpaMissing: true })
+    if (program === null)
+      return missing(
+        configured === ''
+          ? 'Rego needs opa, which is not on PATH.'
+          : `Rego needs opa, and ${configured} is not the absolute path of a program.`,
+      )
+    try {
+      await access(tmpdir(), constants.W_OK)
+    } catch {
+      return {
+        type: 'unavailable',
+        why: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
+      }
+    }
+    let capabilities = this.#capabilities.get(program)
+    if (capabilities === undefined) {
+      const result = await runOpa(program, ['capabilities', '--current', '--v0-compatible'], {
+        // A version manager picks the version by folder, and queries run in a temporary folder.
+        cwd: tmpdir(),
+        env: this.#options.env,
+        timeoutMs: 10_000,
+        signal,
+      })
+      if (result.type === 'failed') return { type: 'unavailable', why: result.why }
+      if (result.code !== 0) {
+        const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
+        return missing(
+          `Rego needs opa 1.0 or later, and ${program} exited with code ${result.code} (${output}).`,
+        )
+      }
+      const all = fieldsOf(tryParseJson(result.stdout))
+      const builtins = listAt(all, 'builtins').filter(each => !disabledBuiltIns.test(textAt(each, 'name')))
+      if (builtins.length === 0) return missing(`${program} is not opa 1.0 or later.`)
+      capabilities = JSON.stringify({ ...all, builtins, allow_net: [] })
+      this.#capabilities.set(program, capabilities)
+    }
+    return { program, capabilities }
+  }
+
+  async #runBatch(batch: Batch, job: Job): Promise<readonly RegoAnswer[]> {
+    const [first] = batch
+    if (first === undefined) return []
+    const { rego, libs } = first.program
+    const folder = await mkdtemp(join(tmpdir(), 'gatehouse-opa-'))
+    try {
+      const files = [rego, ...libs].map((text, index) => ({
+        name: index === 0 ? 'template.rego' : `lib-${index - 1}.rego`,
+        text,
+      }))
+      for (const { name, text } of [...files, { name: 'capabilities.json', text: job.capabilities }])
+        await writeFile(join(folder, name), text)
+      const args = argumentsFor(
+        first.program,
+        files.map(({ name }) => name),
+      )
+      if (args === null)
+        return batch.map(() => ({ type: 'error', message: 'The Rego has no valid package declaration.' }))
+      return await this.#query(batch, args, folder, job)
+    } finally {
+      await rm(folder, { recursive: true, force: true })
+    }
+  }
+
+  async #query(batch: Batch, args: readonly string[], cwd: string, job: Job): Promise<readonly RegoAnswer[]> {
+    // Objects go through standard input, so Secrets never reach the disk.
+    const input = `{"inventory":${batch[0]?.inventory},"cases":[${batch.map(query => query.input).join(',')}]}`
+    const result = await runOpa(job.program, args, {
+      cwd,
+      env: this.#options.env,
+      input,
+      timeoutMs: this.#timeoutMs,
+      signal: job.signal,
+    })
+    if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', why: result.why }))
+    const output = tryParseJson(result.stdout) ?? tryParseJson(jsonPart(result.stderr))
+    const values = listAt(listAt(listAt(output, 'result')[0], 'expressions')[0], 'value')
+    if (values.length === batch.length)
+      return values.map(value =>
+        Array.isArray(value) && stringsOf(value).length === value.length
+          ? { type: 'violations', messages: stringsOf(value) }
+          : { type: 'error', message: 'A violation’s msg is not a string.' },
+      )
+    if (listAt(output, 'result').length > 0) return batch.map(() => noViolationRule)
+    const [error] = listAt(output, 'errors')
+    if (!textAt(error, 'code').startsWith('eval_') || batch.length === 1)
+      return batch.map(() => errorAnswer(error))
+    if (job.retries <= 0)
+      return batch.map(() => ({ type: 'unavailable', why: 'The template fails on too many objects.' }))
+    job.retries -= 2
+    const middle = Math.ceil(batch.length / 2)
+    return [
+      ...(await this.#query(batch.slice(0, middle), args, cwd, job)),
+      ...(await this.#query(batch.slice(middle), args, cwd, job)),
+    ]
+  }
+}
+
+const unexpectedOutput: RegoAnswer = { type: 'unavailable', why: 'opa returned unexpected output.' }
+
+const noViolationRule: RegoAnswer = {
+  type: 'unavailable',
+  why: 'Gatehouse found no violation rule in the template’s Rego.',
+}
+
+function argumentsFor({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
+  const name = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
+  if (name === undefined) return null
+  // `input.inventory` is bound first, because `with input` replaces it.
+  // A case has no value if the package has no `violation` rule, so that it does not count as passed.
+  const messages = `all := data.${name}.violation with input as c with data.inventory as synced; found := [m | all[v]; m := v.msg]`
+  return [
+    ...['eval', '--format=json', '--stdin-input', '--capabilities=capabilities.json'],
+    ...(version === 'v0' ? ['--v0-compatible'] : []),
+    ...files.map(file => `--data=${file}`),
+    `[found | synced := input.inventory; c := input.cases[_]; ${messages}]`,
+  ]
+}
+
+function errorAnswer(error: unknown): RegoAnswer {
+  const message = textAt(error, 'message')
+  if (message === '') return unexpectedOutput
+  // Gatekeeper may provide the function, as it does for http.send and external_data.
+  const missing = /^undefined function (\S+)/.exec(message)?.[1]
+  if (missing !== undefined)
+    return { type: 'unavailable', why: `The template calls ${missing}, which Gatehouse does not provide.` }
+  const file = textAt(error, 'location', 'file')
+  return {
+    type: 'error',
+    message: file === '' ? message : `${file}:${at(error, 'location', 'row')}: ${message}`,
+  }
+}

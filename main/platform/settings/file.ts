@@ -1,0 +1,49 @@
+import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
+import path from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
+import { decodeText } from '#shared/manifest/encoding.ts'
+
+/** Text of a UTF-8 or UTF-16 file, or null when there is none. Throws for every other failure. */
+export function readText(file: string): string | null {
+  try {
+    // Reading a pipe would block forever.
+    if (!statSync(file).isFile()) throw new Error('the path is not a regular file')
+    return decodeText(readFileSync(file)).text
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code !== 'ENOENT' && code !== 'ENOTDIR') throw error
+    if ([file, path.dirname(file)].some(isBrokenLink)) throw new Error('a symbolic link has no target')
+    return null
+  }
+}
+
+function isBrokenLink(file: string): boolean {
+  try {
+    return lstatSync(file).isSymbolicLink() && statSync(file, { throwIfNoEntry: false }) === undefined
+  } catch {
+    return false
+  }
+}
+
+/** Changes whenever the file's content or permissions do. Null if the file cannot be examined. */
+export function stampOf(file: string): string | null {
+  try {
+    const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
+    return stats === undefined ? '' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.ctimeNs}`
+  } catch {
+    return null
+  }
+}
+
+/** Readers and crashes see the old or the new text, never a part. Only the owner can read the file. */
+export function writeAtomically(file: string, text: string): void {
+  mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
+  writeFileAtomic.sync(file, text, { mode: 0o600 })
+}
+
+/** Renames an invalid file to `<file>.broken-<time>`. */
+export function moveAside(file: string, now: number): void {
+  const backup = `${file}.broken-${new Date(now).toISOString().replace(/[:.]/g, '-')}`
+  renameSync(file, backup)
+  if (lstatSync(backup).isFile()) chmodSync(backup, 0o600)
+}

@@ -1,0 +1,93 @@
+import { errorMessage } from '#shared/errors/index.ts'
+import { type Settings, settingsSchema } from '#shared/ipc/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
+import { nearestName } from '#shared/text/index.ts'
+import { readText } from './file.ts'
+import { describeSyntaxError } from './syntaxError.ts'
+
+/** The settings that restrict writes. A default is never a safe replacement for one of them. */
+export const protectionKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
+
+export interface SettingsFile {
+  /** Everything in the file, including unknown keys and invalid values. Null if it is missing or not parsable. */
+  readonly raw: Readonly<Record<string, unknown>> | null
+  readonly valid: Partial<Settings>
+  readonly invalidKeys: readonly string[]
+  /** Why the protection settings are unknown, as a sentence. Null if they were read. */
+  readonly fault: string | null
+}
+
+export function readSettings(file: string): SettingsFile {
+  let text: string | null
+  try {
+    text = readText(file)
+  } catch (error) {
+    return withoutContent(`The file cannot be opened (${errorMessage(error)}).`)
+  }
+  if (text === null) return withoutContent(null)
+  if (text.trim() === '') return withoutContent('The file is empty.')
+  // `decodeText` turns undecodable bytes into lone surrogates.
+  if (/\p{Surrogate}/u.test(text)) return withoutContent('The file is not valid UTF-8 or UTF-16.')
+  let raw: unknown
+  try {
+    raw = JSON.parse(text)
+  } catch (error) {
+    return withoutContent(describeSyntaxError(text, errorMessage(error)))
+  }
+  if (!isMapping(raw)) return withoutContent('The file does not contain a JSON object.')
+  const known = Object.keys(raw).filter(isSetting)
+  const invalidKeys = known.filter(key => !settingsSchema.shape[key].safeParse(raw[key]).success)
+  const valid = Object.fromEntries(
+    known.filter(key => !invalidKeys.includes(key)).map(key => [key, raw[key]]),
+  )
+  return { raw, valid, invalidKeys, fault: invalidIdFault(raw.protectedIds) ?? faultOf(text, invalidKeys) }
+}
+
+function withoutContent(fault: string | null): SettingsFile {
+  return { raw: null, valid: {}, invalidKeys: [], fault }
+}
+
+function isSetting(key: string): key is keyof Settings {
+  return Object.hasOwn(settingsSchema.shape, key)
+}
+
+function invalidIdFault(ids: unknown): string | null {
+  if (!Array.isArray(ids)) return null
+  const issue = settingsSchema.shape.protectedIds.safeParse(ids).error?.issues[0]
+  if (issue?.code !== 'invalid_format') return null
+  return `${JSON.stringify(ids[Number(issue.path[0])])} in "protectedIds" is not a context ID. ${issue.message}`
+}
+
+function faultOf(text: string, invalidKeys: readonly string[]): string | null {
+  const invalid = protectionKeys.find(key => invalidKeys.includes(key))
+  if (invalid !== undefined) return `"${invalid}" must be a list of strings.`
+  const seen = new Set<string>()
+  let parent = ''
+  for (const { key, depth } of keysOf(text)) {
+    if (depth === 1) {
+      // JSON.parse keeps the last value, which is usually the empty list that Gatehouse wrote.
+      if (seen.has(key)) return `The key ${JSON.stringify(key)} appears more than once.`
+      seen.add(key)
+      parent = key
+    }
+    if (depth > 1 && protectionKeys.some(known => known === key))
+      return `The key "${key}" is inside ${JSON.stringify(parent)}. Move it to the top level.`
+    // Other nested keys of known settings are user data, such as context IDs.
+    if (isSetting(parent) || !resemblesProtection(key)) continue
+    return `The key ${JSON.stringify(depth === 1 ? key : `${parent}.${key}`)} is misspelled or from a newer version. The supported keys are ${protectionKeys.join(', ')}.`
+  }
+  return null
+}
+
+function resemblesProtection(key: string): boolean {
+  return /protect|read.?only|confirm.?typ/i.test(key) || nearestName(key, protectionKeys) !== null
+}
+
+/** The object keys of valid JSON text in order, including duplicates. */
+function* keysOf(text: string): Generator<{ readonly key: string; readonly depth: number }> {
+  let depth = 0
+  for (const [token, quoted, colon] of text.matchAll(/("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g)) {
+    if (quoted === undefined) depth += token === '{' ? 1 : -1
+    else if (colon !== undefined) yield { key: JSON.parse(quoted), depth }
+  }
+}

@@ -1,0 +1,166 @@
+import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
+import { defaultSettings, type Settings } from '#shared/ipc/index.ts'
+import { moveAside, stampOf, writeAtomically } from './file.ts'
+import { protectionKeys, readSettings, type SettingsFile } from './read.ts'
+
+export interface SettingsStore {
+  /** Also notifies when `writeBlock` changes. */
+  readonly value: ReadonlyObservable<Settings>
+  /** Set while the file is invalid or could not be saved. */
+  readonly problem: ReadonlyObservable<AppErrorBody | null>
+  /** While the read-only settings cannot be read: why all cluster writes are blocked, and what to do. */
+  readonly writeBlock: string | null
+  /** Rereads the file if it changed on disk. */
+  refresh(): void
+  /** Calls `refresh` periodically. */
+  watch(): Unsubscribe
+  /**
+   * Replaces the named keys and saves the file, keeping what other processes changed. Invalid content is
+   * never overwritten: a change that cannot be saved lasts until the process exits or the file is repaired.
+   * @throws AppError for a change to the read-only settings while they cannot be read
+   */
+  change(patch: SettingsPatch): void
+  /** Restores the defaults. An invalid file is kept as a backup. @throws AppError */
+  reset(): void
+}
+
+/** Keys left out, or `undefined`, stay as they are. */
+type SettingsPatch = { readonly [Key in keyof Settings]?: Settings[Key] | undefined }
+
+const pollMs = 1000
+
+/** @param file path of the settings file; neither the file nor its folder needs to exist */
+export function createSettings(file: string, { clock }: { readonly clock: Clock }): SettingsStore {
+  return new FileSettings(file, clock)
+}
+
+class FileSettings implements SettingsStore {
+  readonly value = new Observable<Settings>(defaultSettings)
+  readonly problem = new Observable<AppErrorBody | null>(null)
+  writeBlock: string | null = null
+  readonly #file: string
+  readonly #clock: Clock
+  #stamp: string | null = null
+  #content: SettingsFile = { raw: null, valid: {}, invalidKeys: [], fault: null }
+  /** The last values read. They stay in use while the file is missing or not parsable. */
+  #saved: Settings = defaultSettings
+  #unsaved: Partial<Settings> = {}
+  #saveError: string | null = null
+
+  constructor(file: string, clock: Clock) {
+    this.#file = file
+    this.#clock = clock
+    this.#load()
+    this.#publish()
+  }
+
+  refresh(): void {
+    if (this.#stamp !== null && this.#stamp === stampOf(this.#file)) return
+    const before = this.#summary()
+    this.#load()
+    // Other changes wait for the next `change`, so that two running apps do not react to each other's tabs.
+    if (this.#summary() !== before) this.#publish()
+  }
+
+  /** Polls, because fs.watch misses files behind symbolic links, on network drives and in new folders. */
+  watch(): Unsubscribe {
+    const timer = setInterval(() => this.refresh(), pollMs).unref()
+    return () => clearInterval(timer)
+  }
+
+  change(patch: SettingsPatch): void {
+    this.#load()
+    const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
+    const block = this.#blockMessage()
+    // Just after a repair, the caller has still built its lists on the defaults.
+    const refusal = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
+    if (refusal !== null && protectionKeys.some(key => key in changed)) {
+      this.#publish()
+      throw new AppError({ kind: 'badConfig', message: refusal })
+    }
+    this.#unsaved = { ...this.#unsaved, ...changed }
+    if (block === null) this.#save()
+    this.#publish()
+  }
+
+  reset(): void {
+    this.#load()
+    try {
+      if (this.#readProblem() !== null) moveAside(this.#file, this.#clock.now())
+    } catch (error) {
+      const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
+      throw new AppError({ kind: 'badConfig', message })
+    }
+    this.#load()
+    this.#unsaved = defaultSettings
+    this.#save()
+    this.#publish()
+  }
+
+  #load(): void {
+    const previous = this.#content
+    this.#stamp = stampOf(this.#file)
+    const content = readSettings(this.#file)
+    this.#content = content
+    if (content.raw !== null) this.#saved = { ...defaultSettings, ...content.valid }
+    // Read errors can be temporary.
+    else if (content.fault !== null) this.#stamp = null
+    // Changes made during a fault were based on defaults, and would overwrite the repaired values.
+    if (previous.fault !== null && content.fault === null)
+      this.#unsaved = pick(this.#unsaved, key => protectionKeys.some(one => one === key))
+    const repaired = previous.invalidKeys.filter(key => !content.invalidKeys.includes(key))
+    this.#unsaved = pick(this.#unsaved, key => !repaired.includes(key))
+  }
+
+  #save(): void {
+    const { raw, invalidKeys } = this.#content
+    const savable = pick(this.#unsaved, key => !invalidKeys.includes(key))
+    try {
+      writeAtomically(this.#file, `${JSON.stringify({ ...this.#saved, ...raw, ...savable }, null, 2)}\n`)
+      this.#saved = { ...this.#saved, ...savable }
+      this.#unsaved = pick(this.#unsaved, key => invalidKeys.includes(key))
+      this.#saveError = null
+    } catch (error) {
+      this.#saveError = `Could not save the settings to ${this.#file}: ${errorMessage(error)}.`
+    }
+  }
+
+  #publish(): void {
+    this.writeBlock = this.#blockMessage()
+    const message = this.#readProblem() ?? this.#saveError
+    if (message !== (this.problem.get()?.message ?? null)) {
+      const reason =
+        this.writeBlock !== null
+          ? 'WritesBlocked'
+          : message === this.#saveError
+            ? 'NotSaved'
+            : 'InvalidValues'
+      this.problem.set(message === null ? null : { kind: 'badConfig', message, reason })
+    }
+    this.value.set({ ...this.#saved, ...this.#unsaved })
+  }
+
+  /** The state that must take effect as soon as the file changes. */
+  #summary(): string {
+    return JSON.stringify([this.#readProblem(), protectionKeys.map(key => this.#saved[key])])
+  }
+
+  #blockMessage(): string | null {
+    const { fault } = this.#content
+    return fault === null
+      ? null
+      : `All contexts are read-only because ${this.#file} cannot be read. ${fault} Repair the file, or reset it in Settings › Storage.`
+  }
+
+  #readProblem(): string | null {
+    const { fault, invalidKeys } = this.#content
+    return fault !== null || invalidKeys.length === 0
+      ? this.#blockMessage()
+      : `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
+  }
+}
+
+function pick(settings: Partial<Settings>, isKept: (key: string) => boolean): Partial<Settings> {
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => isKept(key)))
+}

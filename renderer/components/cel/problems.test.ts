@@ -1,0 +1,114 @@
+import { expect, it } from 'vitest'
+import { readProblems } from '#renderer/components/yaml/reading.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import { applyEdits } from '#shared/manifest/applyEdits.ts'
+
+const object = (properties: object) => ({ type: 'object', properties })
+const string = { type: 'string' }
+const schema = (root: string, properties: object) => ({
+  root,
+  schemas: {
+    [root]: object({
+      apiVersion: string,
+      kind: string,
+      metadata: object({ name: string, generateName: string, namespace: string }),
+      ...properties,
+    }),
+  },
+})
+const containers = { type: 'array', items: object({ image: string }) }
+const schemas = new Map([
+  [
+    'apps/v1 Deployment',
+    schema('Deployment', { spec: object({ replicas: { type: 'integer' }, containers }) }),
+  ],
+  ['apps/v1 DaemonSet', schema('DaemonSet', { spec: object({ containers }) })],
+  ['example.com/v1 Limit', schema('Limit', { maximum: { type: 'integer' } })],
+])
+const resources = ['Deployment', 'DaemonSet'].map(
+  kind => ({ group: 'apps', version: 'v1', kind, resource: `${kind.toLowerCase()}s` }) as ResourceInfo,
+)
+const rules = (names: string) =>
+  `[{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [${names}]}]`
+const head = (kind: string) =>
+  `apiVersion: v1\nkind: Other\n---\napiVersion: admissionregistration.k8s.io/v1\nkind: ${kind}\nmetadata: {name: a}\n`
+const policy = (spec: string, names = 'deployments', kind = 'ValidatingAdmissionPolicy') =>
+  `${head(kind)}spec:\n  paramKind: {apiVersion: example.com/v1, kind: Limit}\n  matchConstraints: {resourceRules: ${rules(names)}}\n  ${spec}\n`
+const validation = (scalar: string, names?: string) =>
+  policy(`validations:\n  - expression: ${scalar}`, names)
+const problemsOf = (text: string) =>
+  readProblems(text, schemas, 'whole', { minor: 36, resources, functions: [] }).problems
+
+it.each([
+  ['a plain scalar', validation('object.spec.replicaz >= 3')],
+  ['single quotes', validation(`'object.kind == ''x'' || object.spec.replicaz >= 3'`)],
+  ['double quotes', validation(String.raw`"object.kind == \"\u00e9\" ||\n object.spec.replicaz >= 3"`)],
+  ['a folded block', validation('>-\n      true &&\n      object.spec.replicaz >= 3')],
+  [
+    'a literal block with CRLF',
+    validation('|\n      true &&\n        object.spec.replicaz >= 3').replaceAll('\n', '\r\n'),
+  ],
+  ['has()', validation('has(object.spec.replicaz)')],
+  ['an optional field', validation('object.spec.?replicaz.hasValue()')],
+  ['a variable', policy('variables: [{name: a, expression: object.spec.replicaz}]')],
+  ['a match condition', policy('matchConditions: [{name: a, expression: oldObject.spec.replicaz > 1}]')],
+  [
+    'a message expression',
+    policy('validations: [{expression: "true", messageExpression: string(object.spec.replicaz)}]'),
+  ],
+  [
+    'an audit annotation',
+    policy('auditAnnotations: [{key: a, valueExpression: string(object.spec.replicaz)}]'),
+  ],
+  [
+    'a mutation',
+    policy(
+      'mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: "Object{spec: Object.spec{replicas: object.spec.replicaz}}"}}]',
+      'deployments',
+      'MutatingAdmissionPolicy',
+    ),
+  ],
+  [
+    'a webhook',
+    `${head('ValidatingWebhookConfiguration')}webhooks:\n- name: a\n- rules: ${rules('deployments')}\n  matchConditions: [{name: a, expression: object.spec.replicaz > 1}]\n`,
+  ],
+])('marks and fixes a misspelled field in %s', (_name, text) => {
+  const [problem, ...others] = problemsOf(text)
+  expect(others).toEqual([])
+  expect(problem?.message).toBe("undefined field 'replicaz'. Did you mean replicas?")
+  expect(text.slice(problem?.from, problem?.to)).toBe('replicaz')
+  expect(problemsOf(applyEdits(text, problem?.fix?.edits ?? []))).toEqual([])
+})
+
+it.each([
+  ['params.maximun > 1', 'warning', "undefined field 'maximun'. Did you mean maximum?"],
+  ["object.spec.containers.all(c, c.imag != '')", 'warning', "undefined field 'imag'. Did you mean image?"],
+  [
+    "object.spec.replicas == 'two'",
+    'warning',
+    "found no matching overload for '_==_' applied to '(int, string)'",
+  ],
+  ['objct.spec.replicas > 1', 'error', "undeclared reference to 'objct'. Did you mean object?"],
+  ['size(object.kind >', 'error', "Unexpected end of expression: missing ')'."],
+])('reports %s', (expression, severity, message) => {
+  expect(problemsOf(validation(expression))).toMatchObject([{ severity, message }])
+})
+
+it.each(["object.metadata.namespace != ''", "authorizer.requestResource.check('get').allowed()"])(
+  'accepts %s',
+  expression => {
+    expect(problemsOf(validation(expression))).toEqual([])
+  },
+)
+
+it('names the kinds that lack a field', () => {
+  expect(problemsOf(validation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject([
+    { message: "DaemonSet: undefined field 'replicas'" },
+  ])
+})
+
+it('notes the resources that it cannot type-check', () => {
+  expect(problemsOf(validation('object.spec.replicaz > 1', '"*"'))).toMatchObject([
+    { severity: 'note', message: expect.stringContaining('not type-checked for *') },
+  ])
+})

@@ -1,0 +1,53 @@
+import type { KnownFunction } from '#shared/ipc/index.ts'
+import { apiVersionOf, type ResourceInfo } from '#shared/kube/index.ts'
+import type { ExpressionGroup } from '#shared/policy/playground/index.ts'
+
+/** What the editor needs to know about a cluster to check and complete CEL. */
+export interface CelSetup {
+  readonly minor: number
+  readonly resources: readonly ResourceInfo[]
+  readonly functions: readonly KnownFunction[]
+}
+
+export interface KindName {
+  readonly apiVersion: string
+  readonly kind: string
+}
+
+/** What completion needs to know about one policy or webhook in a text. */
+export interface CelScope {
+  readonly document: number
+  readonly prefix: string
+  readonly kinds: readonly KindName[]
+  readonly paramKind: KindName | null
+  readonly variables: readonly string[]
+}
+
+const maxKinds = 20
+/** Requests to these subresources carry an object of the parent's kind. */
+const sameKind = /\/(?:status|ephemeralcontainers|resize)$/
+
+/** The kinds that the rules match, and the resource patterns for which no kind is checked. */
+export function matchedKinds(
+  rules: ExpressionGroup['rules'],
+  served: readonly ResourceInfo[],
+): { readonly kinds: readonly KindName[]; readonly skipped: readonly string[] } {
+  const kinds = new Map<string, KindName>()
+  const skipped = new Set<string>()
+  const lists = (values: readonly string[], value: string): boolean =>
+    values.includes('*') || values.includes(value)
+  for (const { apiGroups, apiVersions, resources } of rules) {
+    for (const pattern of resources) {
+      const resource = pattern.replace(sameKind, '')
+      const found = served.filter(
+        info =>
+          info.resource === resource && lists(apiGroups, info.group) && lists(apiVersions, info.version),
+      )
+      if (found.length === 0 || kinds.size >= maxKinds) skipped.add(pattern)
+      else
+        for (const info of found)
+          kinds.set(`${apiVersionOf(info)} ${info.kind}`, { apiVersion: apiVersionOf(info), kind: info.kind })
+    }
+  }
+  return { kinds: [...kinds.values()], skipped: [...skipped] }
+}

@@ -1,0 +1,49 @@
+import { Age, Chip } from '#renderer/components/ui/index.ts'
+import type { MetricsState } from '#shared/ipc/index.ts'
+import styles from './MetricsNote.module.css'
+
+/** What must be said of the figures of use; nothing while they are live and whole. */
+export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
+  const { state, error, at, namespaces } = metrics
+  switch (state) {
+    case 'loading':
+      return null
+    case 'live':
+      if (namespaces.length === 0) return null
+      return (
+        <p className={styles.note}>
+          <Chip meaning="unknown">{`Metrics only for ${namespaces.join(', ')}`}</Chip>
+          <span>{error?.message}</span>
+        </p>
+      )
+    case 'absent':
+      return (
+        <p className={styles.note}>
+          <Chip meaning="unknown">Metrics unavailable</Chip>
+          <span>Install metrics-server to see CPU and memory usage.</span>
+        </p>
+      )
+    case 'denied':
+      return (
+        <p className={styles.note}>
+          <Chip meaning="unknown">No permission to list metrics</Chip>
+          <span>{error?.message}</span>
+        </p>
+      )
+    case 'failing':
+      return (
+        <p className={styles.note}>
+          <Chip meaning="warning">
+            {at === 0 ? (
+              'Could not load metrics'
+            ) : (
+              <>
+                Metrics are <Age since={at} /> old
+              </>
+            )}
+          </Chip>
+          <span>{error?.message}</span>
+        </p>
+      )
+  }
+}

@@ -1,0 +1,30 @@
+import { type DiffRow, unifiedDiff } from '#shared/diff/index.ts'
+import { isEqual, isMapping } from '#shared/kube/index.ts'
+
+/** The rows as a patch for `git apply` or `patch -p1`; empty if nothing differs. An empty object is a missing file. */
+export function unifiedPatch(rows: readonly DiffRow[], name: string): string {
+  const file = name.replace(/[\s\\/]+/g, '-')
+  const [before, after] = [textOf(rows, 'before'), textOf(rows, 'after')]
+  return unifiedDiff(before, after, [before ? `a/${file}` : '/dev/null', after ? `b/${file}` : '/dev/null'])
+    .map(line => `${line}\n`)
+    .join('')
+}
+
+function textOf(rows: readonly DiffRow[], side: 'before' | 'after'): string {
+  const text = rows.map(row => (row[side] === null ? '' : `${row[side].text}\n`)).join('')
+  return text === '{}\n' ? '' : text
+}
+
+/**
+ * What makes `after` of `before` as a JSON merge patch (RFC 7386): `kubectl patch --type=merge --patch-file` takes it.
+ * Lists go whole; null removes.
+ */
+export function mergePatch(before: unknown, after: unknown): unknown {
+  if (!isMapping(after)) return after
+  const old = isMapping(before) ? before : {}
+  const removed = Object.keys(old).flatMap(name => (name in after ? [] : [[name, null] as const]))
+  const changed = Object.entries(after).flatMap(([name, value]) =>
+    isEqual(old[name], value) ? [] : [[name, mergePatch(old[name], value)] as const],
+  )
+  return Object.fromEntries([...changed, ...removed])
+}

@@ -1,0 +1,247 @@
+import '@xyflow/react/base.css'
+import { type CoordinateExtent, ReactFlow, useReactFlow } from '@xyflow/react'
+import { Minus, Plus } from 'lucide-react'
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  memo,
+  type ReactNode,
+  type Ref,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useId,
+  useImperativeHandle,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { type FlowNode, flowNodesOf, nodeTypes } from './flowNodes.tsx'
+import styles from './Graph.module.css'
+import type { Size } from './layout/geometry.ts'
+import { type Scene, useLayout } from './layout/useLayout.ts'
+import type { GraphProps } from './model.ts'
+import { actOnSelection, moveTarget, selectableBoxes } from './navigation.ts'
+import { useViewport } from './useViewport.ts'
+
+export interface GraphHandle {
+  /** Lays out the graph again and shows as much of it as stays legible. */
+  readonly fit: () => void
+  readonly scene: Scene | null
+}
+
+interface CanvasProps extends GraphProps {
+  readonly resetKey: string
+  /** The mouse wheel scrolls the page around the graph instead of panning. */
+  readonly isInline: boolean
+  /** Called with the reset key after the current groups have been laid out and painted. */
+  readonly onPaint: (resetKey: string) => void
+  readonly ref: Ref<GraphHandle>
+}
+
+/** A larger graph renders only its visible part. */
+const maxRenderedNodes = 120
+
+/** A read-only canvas. Keys are handled here, because React Flow listens for them on the whole page. */
+const flowOptions = {
+  nodeTypes,
+  minZoom: 0.25,
+  maxZoom: 1.75,
+  panOnScroll: true,
+  panOnScrollSpeed: 1,
+  zoomOnDoubleClick: false,
+  nodesDraggable: false,
+  nodesConnectable: false,
+  nodesFocusable: false,
+  elementsSelectable: false,
+  disableKeyboardA11y: true,
+  deleteKeyCode: null,
+  selectionKeyCode: null,
+  multiSelectionKeyCode: null,
+  panActivationKeyCode: null,
+  zoomActivationKeyCode: null,
+  // The page has no external links. The documentation credits the library.
+  proOptions: { hideAttribution: true },
+}
+
+const inlineOptions = { panOnScroll: false, zoomOnScroll: false, preventScrolling: false }
+
+/** Draws groups on a canvas that can be panned and zoomed. Needs a `ReactFlowProvider`. */
+export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProps): ReactNode {
+  const { groups, selected } = props
+  const elementId = useId()
+  const container = useRef<HTMLDivElement>(null)
+  const size = useSize(container)
+  const [fitted, setFitted] = useState({ resetKey: '', count: 0 })
+  const fitHeight = fitted.resetKey === resetKey ? size.height : undefined
+  const { scene, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`, fitHeight)
+  const nodes = useFlowNodes(scene, selected, elementId)
+  const layout = scene?.layout
+  const boxes = useMemo(() => (layout === undefined ? new Map() : selectableBoxes(layout)), [layout])
+  // The selection is kept in view until the user pans or zooms.
+  const [released, setReleased] = useState<string | null>(null)
+  const selectionKey = `${resetKey} ${selected}`
+  const release = useCallback(() => setReleased(selectionKey), [selectionKey])
+  const onMove = useCallback((event: unknown) => event && release(), [release])
+  const follow =
+    selected === null || released === selectionKey
+      ? undefined
+      : (layout?.groups.get(selected)?.box ?? boxes.get(selected))
+  useViewport(scene, size, follow)
+  const fitAll = () => {
+    release()
+    setFitted({ resetKey, count: fitted.count + 1 })
+  }
+  const zoomBy = useZoom(release)
+  useImperativeHandle(ref, () => ({ fit: fitAll, scene }))
+  useEffect(() => {
+    if (!isCurrent) return
+    let frame = requestAnimationFrame(() => {
+      frame = requestAnimationFrame(() => onPaint(resetKey))
+    })
+    return () => cancelAnimationFrame(frame)
+  }, [isCurrent, resetKey, onPaint])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
+    const target = moveTarget(boxes, selected, command)
+    if (target !== null) {
+      setReleased(null)
+      props.onSelect(target)
+    } else if (command === '+' || command === '=') zoomBy(1.2)
+    else if (command === '-') zoomBy(1 / 1.2)
+    else if (command === '0') fitAll()
+    else if (!actOnSelection(event, props)) return
+    event.preventDefault()
+  }
+  return (
+    <div ref={container} className={styles.canvas}>
+      <ReactFlow
+        {...flowOptions}
+        {...(isInline && inlineOptions)}
+        {...pointerHandlers(props)}
+        id={elementId.replace(/\W/g, '')}
+        nodes={nodes}
+        onlyRenderVisibleElements={nodes.length > maxRenderedNodes}
+        translateExtent={useExtent(layout, size)}
+        onMove={onMove}
+        tabIndex={0}
+        aria-label={props.label}
+        aria-activedescendant={selected !== null && boxes.has(selected) ? elementId : undefined}
+        onKeyDown={onKeyDown}
+      />
+      <ZoomButtons onZoom={zoomBy} />
+      {error !== null && <LayoutError message={error} />}
+    </div>
+  )
+}
+
+function useZoom(onZoom: () => void): (factor: number) => void {
+  const flow = useReactFlow()
+  return useCallback(
+    factor => {
+      onZoom()
+      void flow.zoomTo(flow.getZoom() * factor)
+    },
+    [flow, onZoom],
+  )
+}
+
+const ZoomButtons = memo(function ZoomButtons({
+  onZoom,
+}: {
+  readonly onZoom: (factor: number) => void
+}): ReactNode {
+  return (
+    <div className={styles.zoom}>
+      <Button label="Zoom out" onPress={() => onZoom(1 / 1.2)}>
+        <Minus size={14} aria-hidden="true" />
+      </Button>
+      <Button label="Zoom in" onPress={() => onZoom(1.2)}>
+        <Plus size={14} aria-hidden="true" />
+      </Button>
+    </div>
+  )
+})
+
+function LayoutError({ message }: { readonly message: string }): ReactNode {
+  return (
+    <div className={styles.overlay}>
+      <EmptyState
+        meaning="bad"
+        title="Could not lay out the graph"
+        detail="Use the outline instead."
+        causes={[message]}
+      />
+    </div>
+  )
+}
+
+function useFlowNodes(scene: Scene | null, id: string | null, elementId: string): FlowNode[] {
+  const previous = useRef<FlowNode[]>([])
+  previous.current = useMemo(
+    () => (scene === null ? [] : flowNodesOf(scene, { id, elementId }, previous.current)),
+    [scene, id, elementId],
+  )
+  return previous.current
+}
+
+function pointerHandlers({ onSelect, onOpen, onToggle, onMenu }: GraphProps) {
+  const closest = ({ target }: MouseEvent, selector: string) =>
+    target instanceof Element ? target.closest<HTMLElement>(selector) : null
+  const select = (event: MouseEvent<HTMLElement>) => {
+    const id = closest(event, '[data-item]')?.dataset.item ?? null
+    event.currentTarget.focus({ preventScroll: true })
+    onSelect(id)
+    return id
+  }
+  return {
+    onClick: (event: MouseEvent<HTMLElement>) => {
+      // The first click of a double click may have moved another item under the pointer.
+      if (event.detail > 1) return
+      const id = select(event)
+      if (id !== null && closest(event, '[data-toggle]') !== null) onToggle(id)
+    },
+    onDoubleClick: (event: MouseEvent) => {
+      const id = closest(event, '.react-flow__node-item [aria-current=true]')?.dataset.item
+      if (id !== undefined) onOpen(id)
+    },
+    onContextMenu: (event: MouseEvent<HTMLElement>) => {
+      event.preventDefault()
+      // The menu key also sends this event, to the canvas itself.
+      const id = event.target === event.currentTarget ? null : select(event)
+      if (id !== null) onMenu(id, { x: event.clientX, y: event.clientY })
+    },
+  }
+}
+
+/** Stops panning at the edges of the graph. */
+function useExtent(layout: Scene['layout'] | undefined, size: Size): CoordinateExtent {
+  const { width = 0, height = 0, zoom = 1 } = layout ?? {}
+  const right = Math.max(width, size.width / zoom)
+  const bottom = Math.max(height, size.height / zoom)
+  return useMemo(
+    () => [
+      [0, 0],
+      [right, bottom],
+    ],
+    [right, bottom],
+  )
+}
+
+/** Keeps the last size while the element is hidden. */
+function useSize(element: RefObject<HTMLElement | null>): Size {
+  const [size, setSize] = useState<Size>({ width: 0, height: 0 })
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => {
+      const { clientWidth: width = 0, clientHeight: height = 0 } = entry?.target ?? {}
+      if (width > 0)
+        setSize(last => (last.width === width && last.height === height ? last : { width, height }))
+    })
+    if (element.current !== null) observer.observe(element.current)
+    return () => observer.disconnect()
+  }, [element])
+  return size
+}

@@ -1,0 +1,65 @@
+import { type ReactNode, useState } from 'react'
+import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { Button, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { Scene } from '../layout/useLayout.ts'
+import { drawPng } from './png.ts'
+import { drawSvg } from './svg.tsx'
+
+const formats = ['svg', 'png'] as const
+/** The limit of `diagnostics.saveImage`. */
+const maxImageBytes = 9_000_000
+
+interface ExportMenuProps {
+  readonly name: string
+  readonly isDisabled: boolean
+  readonly getScene: () => Scene | null
+}
+
+/** Saves the whole graph, including the parts that are scrolled out of view, as an image. */
+export function ExportMenu({ name, isDisabled, getScene }: ExportMenuProps): ReactNode {
+  const [saving, setSaving] = useState<{ readonly format: 'svg' | 'png'; readonly scene: Scene } | null>(null)
+  const start = (format: 'svg' | 'png') => {
+    const scene = getScene()
+    if (scene !== null) setSaving({ format, scene })
+  }
+  const save = async ({ format, scene }: NonNullable<typeof saving>, folder: string) => {
+    const svg = drawSvg(scene)
+    const image =
+      format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
+    if (image.size > maxImageBytes)
+      throw new Error('The image is larger than 9 MB. Collapse some groups and export again.')
+    const file = `${name.replace(/[^\w.-]+/g, '-').slice(0, 100)}.${format}`
+    return engine.call('diagnostics.saveImage', { folder, name: file, base64: await toBase64(image) })
+  }
+  return (
+    <>
+      <Menu
+        label="Export"
+        trigger={
+          <Button isDisabled={isDisabled}>
+            Export
+            <Icon name="chevronDown" />
+          </Button>
+        }
+        entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => start(id) }))}
+      />
+      {saving !== null && (
+        <SaveInFolder
+          title={`Export as ${saving.format.toUpperCase()}`}
+          {...savingInFolder(folder => save(saving, folder))}
+          onClose={() => setSaving(null)}
+        />
+      )}
+    </>
+  )
+}
+
+function toBase64(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''))
+    reader.onerror = () => reject(reader.error)
+    reader.readAsDataURL(blob)
+  })
+}

@@ -1,0 +1,200 @@
+/** Draws a scene as a standalone SVG document in the current theme. React escapes all text. */
+import type { ReactNode } from 'react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { drawnEdges, edgeLabels } from '../flowNodes.tsx'
+import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
+import type { Scene } from '../layout/useLayout.ts'
+import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../model.ts'
+
+export const fontFamily = '"Inter Variable", Inter, system-ui, sans-serif'
+
+const marks: Readonly<Record<Meaning, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
+
+export function drawSvg({ groups, layout }: Scene): SVGSVGElement {
+  const { width, height } = layout
+  const container = document.createElement('div')
+  const root = createRoot(container)
+  flushSync(() =>
+    root.render(
+      <svg width={width} height={height} viewBox={`0 0 ${width} ${height}`} fontFamily={fontFamily}>
+        <title>Graph</title>
+        <rect width={width} height={height} fill="var(--ground)" />
+        {groups.map(group => {
+          const place = layout.groups.get(group.id)
+          return place && <Group key={group.id} group={group} place={place} />
+        })}
+      </svg>,
+    ),
+  )
+  const svg = container.firstElementChild?.cloneNode(true) as SVGSVGElement
+  root.unmount()
+  resolveColors(svg)
+  return svg
+}
+
+/** Replaces the design tokens, which do not exist outside the page. */
+function resolveColors(svg: SVGSVGElement): void {
+  const probe = document.body.appendChild(document.createElement('span'))
+  const colors = new Map<string, string>()
+  for (const name of ['fill', 'stroke'])
+    for (const element of svg.querySelectorAll(`[${name}^="var("]`)) {
+      const token = element.getAttribute(name) ?? ''
+      if (!colors.has(token)) {
+        probe.style.color = token
+        colors.set(token, getComputedStyle(probe).color)
+      }
+      element.setAttribute(name, colors.get(token) ?? '')
+    }
+  probe.remove()
+}
+
+const translate = ({ x, y }: Point): string => `translate(${x} ${y})`
+
+function Group({ group, place }: { readonly group: GraphGroup; readonly place: GroupLayout }): ReactNode {
+  const { width, height } = place.box
+  const edges = drawnEdges(group, place, null)
+  const fill = group.isExpanded ? 'none' : 'var(--surface)'
+  return (
+    <>
+      {group.header !== null && (
+        <g transform={translate(place.box)}>
+          <rect width={width} height={height} rx={8} fill={fill} stroke="var(--line-strong)" />
+          <Header header={group.header} width={width - 28} isExpanded={group.isExpanded} />
+        </g>
+      )}
+      <g transform={translate(nodeBox(place, { x: 0, y: 0 }))}>
+        {edges.map(({ from, to, label, route, isDashed, isFailing }) => {
+          const color = isFailing ? 'var(--bad)' : 'var(--text-3)'
+          return (
+            <g key={`${from} ${to} ${label}`}>
+              <path
+                d={route.line}
+                fill="none"
+                stroke={color}
+                strokeDasharray={isDashed ? '4 3' : undefined}
+              />
+              <path d={route.arrow} fill={color} />
+            </g>
+          )
+        })}
+        {edgeLabels(edges).map(({ text, x, y }) => {
+          const left = x - measure(text, `10px ${fontFamily}`)
+          return <Line key={`${x} ${y}`} x={left} y={y} width={width} spans={[small(text, 10)]} />
+        })}
+        {group.nodes.map(node => {
+          const point = place.content?.nodes.get(node.id)
+          return (
+            point &&
+            place.content && <Node key={node.id} node={node} at={point} nodeSize={place.content.nodeSize} />
+          )
+        })}
+      </g>
+    </>
+  )
+}
+
+function Header(props: {
+  readonly header: GraphHeader
+  readonly width: number
+  readonly isExpanded: boolean
+}) {
+  const { header, width, isExpanded } = props
+  const name = [bold(header.title), small(header.caption, 12)]
+  const state = [statusSpan(header.status, 12), small(header.summary, 12)]
+  return (
+    <>
+      <Line x={14} y={24} width={width} spans={isExpanded ? [...name, ...state] : name} />
+      {!isExpanded && <Line x={14} y={43} width={width} spans={state} />}
+    </>
+  )
+}
+
+function Node({
+  node,
+  at,
+  nodeSize,
+}: {
+  readonly node: GraphNode
+  readonly at: Point
+  readonly nodeSize: Size
+}): ReactNode {
+  const { meaning } = node.status
+  const width = nodeSize.width - 20
+  const below = node.below === undefined ? [] : [statusSpan({ ...node.below, text: node.below.label }, 11)]
+  return (
+    <g transform={translate(at)}>
+      <rect
+        {...nodeSize}
+        rx={8}
+        fill={meaning === 'bad' ? 'var(--bad-wash)' : 'var(--surface)'}
+        stroke={meaning === 'bad' || meaning === 'warning' ? `var(--${meaning})` : 'var(--line-strong)'}
+        strokeDasharray={node.shape === 'dashed' ? '4 3' : undefined}
+      />
+      <node.icon x={10} y={8} size={12} color="var(--text-2)" />
+      <Line x={28} y={18} width={width - 18} spans={[small(node.caption, 11)]} />
+      <Line x={10} y={36} width={width} spans={[bold(node.title)]} />
+      <Line x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...below]} />
+      {node.summary && <Line x={10} y={69} width={width} spans={[small(node.summary, 11)]} />}
+    </g>
+  )
+}
+
+interface Span {
+  readonly text: string
+  readonly fontSize: number
+  readonly fontWeight: number
+  readonly fill: string
+}
+
+const bold = (text: string): Span => ({ text, fontSize: 13, fontWeight: 600, fill: 'var(--text-1)' })
+const small = (text: string, fontSize: number): Span => ({
+  text,
+  fontSize,
+  fontWeight: 400,
+  fill: 'var(--text-2)',
+})
+
+function statusSpan({ text, meaning }: GraphStatus, fontSize: number): Span {
+  if (meaning === null || text === '') return small(text, fontSize)
+  return { ...small(`${marks[meaning]} ${text}`, fontSize), fill: `var(--${meaning})` }
+}
+
+/** Spans side by side, cut with an ellipsis at `width`. */
+function Line({ x, y, width, spans }: Point & { readonly width: number; readonly spans: readonly Span[] }) {
+  let used = 0
+  return spans.map(({ text, ...style }) => {
+    const left = used
+    const font = `${style.fontWeight} ${style.fontSize}px ${fontFamily}`
+    const shown = fitText(text, font, width - left)
+    if (shown === '') return null
+    used += measure(shown, font) + 8
+    return (
+      <text key={left} x={Math.round(x + left)} y={y} {...style}>
+        {shown}
+      </text>
+    )
+  })
+}
+
+function fitText(text: string, font: string, width: number): string {
+  // XML cannot hold lone surrogates or these two noncharacters.
+  const valid = visibleText(text.slice(0, 300))
+    .toWellFormed()
+    .replace(/[\ufffe\uffff]/g, '\ufffd')
+  if (measure(valid, font) <= width) return valid
+  const characters = [...valid]
+  while (characters.length > 0 && measure(`${characters.join('')}…`, font) > width) characters.pop()
+  return characters.length === 0 ? '' : `${characters.join('')}…`
+}
+
+let ruler: OffscreenCanvasRenderingContext2D | null = null
+
+function measure(text: string, font: string): number {
+  ruler ??= new OffscreenCanvas(1, 1).getContext('2d')
+  if (ruler === null) return text.length * 7
+  ruler.font = font
+  return ruler.measureText(text).width
+}

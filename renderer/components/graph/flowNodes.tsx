@@ -1,0 +1,234 @@
+/** The React Flow nodes of a scene. Each group draws its own edges, in one SVG element. */
+import type { Node, NodeProps } from '@xyflow/react'
+import { memo, type ReactNode } from 'react'
+import { Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { isEqual } from '#shared/kube/index.ts'
+import styles from './Graph.module.css'
+import {
+  type Box,
+  type EdgeRoute,
+  type GroupLayout,
+  labelLines,
+  nodeBox,
+  routeEdge,
+} from './layout/geometry.ts'
+import type { Scene } from './layout/useLayout.ts'
+import {
+  expansionOf,
+  type GraphEdge,
+  type GraphGroup,
+  type GraphHeader,
+  type GraphNode,
+  headerLabel,
+  nodeLabel,
+  type Point,
+} from './model.ts'
+import { Status } from './Status.tsx'
+
+interface DrawnEdge extends GraphEdge {
+  readonly route: EdgeRoute
+  readonly isSelected: boolean
+  readonly showsLabel: boolean
+}
+
+/** `activeId` is the element ID for `aria-activedescendant`. Only the selected item has it. */
+type ItemNode = Node<{ readonly node: GraphNode; readonly activeId: string | undefined }, 'item'>
+type GroupNode = Node<
+  {
+    readonly header: GraphHeader | null
+    readonly isExpanded: boolean
+    readonly inset: Point
+    readonly edges: readonly DrawnEdge[]
+    readonly activeId: string | undefined
+  },
+  'frame'
+>
+export type FlowNode = ItemNode | GroupNode
+
+/** Unchanged nodes are taken from `previous`, so that React Flow does not render them again. */
+export function flowNodesOf(
+  { groups, layout }: Scene,
+  selection: { readonly id: string | null; readonly elementId: string },
+  previous: readonly FlowNode[],
+): FlowNode[] {
+  const activeId = (id: string) => (id === selection.id ? selection.elementId : undefined)
+  const byId = new Map(groups.map(group => [group.id, group]))
+  const nodes: FlowNode[] = []
+  for (const [id, place] of layout.groups) {
+    const group = byId.get(id)
+    if (group === undefined) continue
+    const { header, isExpanded } = group
+    const edges = drawnEdges(group, place, selection.id)
+    const data = { header, isExpanded, inset: place.inset, edges, activeId: activeId(id) }
+    nodes.push({ id, type: 'frame', ...placed(place.box), data })
+    for (const node of group.nodes) {
+      const point = place.content?.nodes.get(node.id)
+      const data = { node, activeId: activeId(node.id) }
+      if (point !== undefined)
+        nodes.push({
+          id: node.id,
+          type: 'item',
+          className: (header && styles.framed) ?? '',
+          ...placed(nodeBox(place, point)),
+          data,
+        })
+    }
+  }
+  const known = new Map(previous.map(node => [node.id, node]))
+  return nodes.map(node => {
+    const old = known.get(node.id)
+    return old !== undefined && isEqual(old, node) ? old : node
+  })
+}
+
+const noHandles: [] = []
+/** The wrapper has no role, so it must not have a role description. */
+const domAttributes = { 'aria-roledescription': undefined }
+
+function placed({ x, y, width, height }: Box) {
+  // With `measured` and `handles`, React Flow does not measure the element again after each update.
+  return { position: { x, y }, width, height, measured: { width, height }, handles: noHandles, domAttributes }
+}
+
+/** Labels would clutter a frame, so there they appear only on the edges of the selected node. */
+export function drawnEdges(
+  group: GraphGroup,
+  { content }: GroupLayout,
+  selected: string | null,
+): DrawnEdge[] {
+  const labeled = new Set<string>()
+  const edges = group.edges.flatMap(edge => {
+    const route = content === null ? null : routeEdge(content, edge.from, edge.to)
+    return route === null
+      ? []
+      : [{ ...edge, route, isSelected: [edge.from, edge.to].includes(selected ?? '') }]
+  })
+  // Edges that end at the same point share one label. The selected edge comes first, and is drawn last.
+  return edges
+    .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || Number(b.isFailing) - Number(a.isFailing))
+    .map(edge => {
+      const showsLabel = (edge.isSelected || group.header === null) && !labeled.has(edge.route.arrow)
+      labeled.add(edge.route.arrow)
+      return { ...edge, showsLabel }
+    })
+    .reverse()
+}
+
+export function edgeLabels(edges: readonly DrawnEdge[]): ReturnType<typeof labelLines> {
+  return edges.flatMap(({ showsLabel, label, route }) => (showsLabel ? labelLines(label, route.label) : []))
+}
+
+/** A long name is shortened in the middle, because similar names usually differ at the end. */
+function Title({ text }: { readonly text: string }): ReactNode {
+  const [, start = text, end] = /^(.{8,})(.{12})$/su.exec(text) ?? []
+  return (
+    <span className={styles.title}>
+      <span className={styles.text}>{start}</span>
+      {end}
+    </span>
+  )
+}
+
+function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
+  const label = nodeLabel(node)
+  const isExpanded = expansionOf(node)
+  return (
+    <button
+      type="button"
+      id={activeId}
+      tabIndex={-1}
+      className={styles.node}
+      title={label}
+      aria-label={label}
+      aria-current={activeId !== undefined}
+      aria-expanded={isExpanded}
+      data-item={node.id}
+      data-shape={node.shape}
+      data-meaning={node.status.meaning}
+      data-highlighted={node.isHighlighted || undefined}
+    >
+      <span className={styles.caption}>
+        <node.icon aria-hidden="true" />
+        <span className={styles.text}>{node.caption}</span>
+        {isExpanded !== undefined && (
+          <span className={styles.expand} data-toggle>
+            {isExpanded ? 'Collapse' : 'Expand'}
+          </span>
+        )}
+      </span>
+      <Title text={node.title} />
+      <span className={styles.line}>
+        <Status status={node.status} />
+        {node.below?.meaning && (
+          <span className={styles.below}>
+            <MeaningMark meaning={node.below.meaning} />
+            {node.below.label}
+          </span>
+        )}
+      </span>
+      {node.summary && <span className={styles.source}>{node.summary}</span>}
+    </button>
+  )
+}
+
+function Group({
+  id,
+  data: { header, isExpanded, inset, edges, activeId },
+}: NodeProps<GroupNode>): ReactNode {
+  return (
+    <div className={isExpanded && header !== null ? styles.frame : styles.frameless}>
+      {header !== null && (
+        <button
+          type="button"
+          id={activeId}
+          tabIndex={-1}
+          className={isExpanded ? styles.header : styles.card}
+          title={headerLabel(header)}
+          aria-label={headerLabel(header)}
+          aria-current={activeId !== undefined}
+          aria-expanded={isExpanded}
+          data-item={id}
+          data-meaning={header.status.meaning}
+          data-toggle={isExpanded ? undefined : ''}
+        >
+          <span className={styles.chevron} data-toggle>
+            <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
+          </span>
+          <span className={styles.line}>
+            <Title text={header.title} />
+            <span className={styles.source}>{header.caption}</span>
+          </span>
+          <span className={styles.line}>
+            <Status status={header.status} />
+            <span className={styles.source}>{header.summary}</span>
+          </span>
+        </button>
+      )}
+      {edges.length > 0 && (
+        <svg className={styles.edges} style={{ left: inset.x, top: inset.y }} aria-hidden="true">
+          {edges.map(edge => (
+            <Edge key={`${edge.from} ${edge.to} ${edge.label}`} edge={edge} />
+          ))}
+          {edgeLabels(edges).map(({ text, x, y }) => (
+            <text key={`${x} ${y}`} x={x} y={y}>
+              {text}
+            </text>
+          ))}
+        </svg>
+      )}
+    </div>
+  )
+}
+
+const Edge = memo(function Edge({ edge }: { readonly edge: DrawnEdge }) {
+  const { line, arrow } = edge.route
+  const color = edge.isFailing ? styles.failing : edge.isSelected ? styles.adjacent : undefined
+  return (
+    <g className={color}>
+      <path d={line} className={styles.edgeLine} strokeDasharray={edge.isDashed ? '4 3' : undefined} />
+      <path d={arrow} />
+    </g>
+  )
+}, isEqual)
+
+export const nodeTypes = { item: memo(Item), frame: memo(Group) }

@@ -1,0 +1,109 @@
+import { type BirpcReturn, createBirpc } from 'birpc'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { errorMessage } from '#shared/errors/index.ts'
+import type { GraphGroup } from '../model.ts'
+import { edgeKey, type GroupShape, type Layout } from './geometry.ts'
+import type { LayoutApi } from './layout.worker.ts'
+
+/** Groups together with a layout that has a position for each of their nodes. */
+export interface Scene {
+  readonly groups: readonly GraphGroup[]
+  readonly layout: Layout
+  /** Scenes with the same epoch share their positions. */
+  readonly epoch: string
+}
+
+interface Result extends Scene {
+  readonly structure: string
+}
+
+interface LayoutState {
+  /** The previous scene while the worker is busy. Null before the first layout. */
+  readonly scene: Scene | null
+  readonly isCurrent: boolean
+  readonly error: string | null
+}
+
+/**
+ * Lays out groups in a worker, only when their structure changes.
+ * @param resetKey a new value discards the existing positions, as does a new width
+ */
+export function useLayout(
+  groups: readonly GraphGroup[],
+  width: number,
+  resetKey: string,
+  fitHeight?: number,
+): LayoutState {
+  const [result, setResult] = useState<Result | null>(null)
+  const [error, setError] = useState<string | null>(null)
+  const rpc = useRef<BirpcReturn<LayoutApi> | null>(null)
+  const isBusy = useRef(false)
+  const structure = useMemo(() => structureOf(groups), [groups])
+  const epoch = `${width} ${resetKey}`
+  const isCurrent = result?.structure === structure && result.epoch === epoch
+  useEffect(() => {
+    const worker = new Worker(new URL('./layout.worker.ts', import.meta.url), { type: 'module' })
+    worker.addEventListener('error', () => setError('The layout worker did not start.'))
+    isBusy.current = false
+    rpc.current = createBirpc<LayoutApi>(
+      {},
+      {
+        post: data => worker.postMessage(data),
+        on: listener => worker.addEventListener('message', ({ data }) => listener(data)),
+        timeout: -1,
+      },
+    )
+    return () => worker.terminate()
+  }, [])
+  // One request at a time. Its result causes a render, which sends the next request if one is needed.
+  useEffect(() => {
+    if (isCurrent || isBusy.current || width === 0) return
+    isBusy.current = true
+    const previous = result?.epoch === epoch ? result.layout : null
+    rpc.current
+      ?.layoutGraph({ groups: groups.map(shapeOf), width, fitHeight, previous })
+      .finally(() => {
+        isBusy.current = false
+      })
+      .then(
+        layout => {
+          setResult({ groups, layout, epoch, structure })
+          setError(null)
+        },
+        failure => setError(errorMessage(failure)),
+      )
+  }, [isCurrent, groups, width, fitHeight, epoch, structure, result])
+  const shown = useRef<{ readonly result: Result | null; readonly scene: Scene | null }>(null)
+  const scene = useMemo(() => {
+    if (isCurrent) return { ...result, groups }
+    return shown.current?.result === result ? shown.current.scene : result
+  }, [isCurrent, result, groups])
+  shown.current = { result, scene }
+  return { scene, isCurrent, error }
+}
+
+function shapeOf({ id, layoutKey = '', header, isExpanded, nodes, edges }: GraphGroup): GroupShape {
+  return {
+    id,
+    layoutKey,
+    hasHeader: header !== null,
+    isExpanded,
+    nodes: nodes.map(node => node.id),
+    important: nodes
+      .filter(node => node.isHighlighted || [node.status.meaning, node.below?.meaning].includes('bad'))
+      .map(node => node.id),
+    edges: edges.map(({ from, to }) => [from, to]),
+  }
+}
+
+/** Ignores order, because sources often sort by status. */
+function structureOf(groups: readonly GraphGroup[]): string {
+  return groups
+    .flatMap(({ id, layoutKey, isExpanded, nodes, edges }) => [
+      `${id} ${isExpanded} ${layoutKey}`,
+      ...nodes.map(node => `${id} ${node.id}`),
+      ...edges.map(({ from, to }) => edgeKey(from, to)),
+    ])
+    .sort()
+    .join('\n')
+}

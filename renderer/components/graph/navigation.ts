@@ -1,0 +1,74 @@
+/** Keyboard commands, and where the arrow keys go in the graph. */
+import type { KeyboardEvent } from 'react'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
+import type { GraphProps } from './model.ts'
+
+/** Everything that can be selected, in reading order. The box of a frame is the start of its header. */
+export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
+  const boxes = new Map<string, Box>()
+  for (const [id, group] of groups) {
+    if (group.content === null) boxes.set(id, group.box)
+    else if (group.inset.y === headerHeight)
+      boxes.set(id, { ...group.box, width: group.content.nodeSize.width, height: headerHeight })
+    const nodes = [...(group.content?.nodes ?? [])].sort(([, a], [, b]) => a.y - b.y || a.x - b.x)
+    for (const [node, point] of nodes) boxes.set(node, nodeBox(group, point))
+  }
+  return boxes
+}
+
+/** The ID that a command moves to. Null if the command is not a move. */
+export function moveTarget(
+  boxes: ReadonlyMap<string, Box>,
+  from: string | null,
+  command: string,
+): string | null {
+  const ids = [...boxes.keys()]
+  const origin = from === null ? undefined : boxes.get(from)
+  if (command.startsWith('Arrow'))
+    return origin === undefined ? (ids[0] ?? null) : (nearest(boxes, origin, command) ?? from)
+  const index = stepIndex(command, from === null ? -1 : ids.indexOf(from), ids.length)
+  return index === null ? null : (ids[index] ?? null)
+}
+
+/** The index that a command moves to in a list. Null if the command is not such a move. */
+export function stepIndex(command: string, index: number, length: number): number | null {
+  if (command === 'nextRow' || command === 'ArrowDown') return Math.min(length - 1, index + 1)
+  if (command === 'previousRow' || command === 'ArrowUp') return Math.max(0, index - 1)
+  if (command === 'firstRow' || command === 'Home') return 0
+  return command === 'lastRow' || command === 'End' ? length - 1 : null
+}
+
+function nearest(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: string): string | null {
+  let best: string | null = null
+  let bestCost = Number.POSITIVE_INFINITY
+  for (const [id, box] of boxes) {
+    const gaps: Readonly<Record<string, number>> = {
+      ArrowRight: box.x - origin.x - origin.width,
+      ArrowLeft: origin.x - box.x - box.width,
+      ArrowDown: box.y - origin.y - origin.height,
+      ArrowUp: origin.y - box.y - box.height,
+    }
+    const gap = gaps[arrow] ?? -1
+    const isSideways = arrow === 'ArrowLeft' || arrow === 'ArrowRight'
+    const cost = gap + (isSideways ? 2 * Math.abs(box.y - origin.y) : Math.abs(box.x - origin.x) / 2)
+    if (gap >= 0 && cost < bestCost) [best, bestCost] = [id, cost]
+  }
+  return best
+}
+
+/** Handles the keys that act on the selection, in the graph and in the outline. Returns whether it did. */
+export function actOnSelection(event: KeyboardEvent, props: GraphProps): boolean {
+  const { selected } = props
+  const command = commandOf(event)
+  if (selected === null) return false
+  if (command === 'Enter') props.onOpen(selected)
+  else if (command === ' ') props.onToggle(selected)
+  else if (command === 'Escape') props.onSelect(null)
+  else if (command === 'menu' || command === 'ContextMenu' || (command === 'F10' && event.shiftKey)) {
+    const active = document.getElementById(event.currentTarget.getAttribute('aria-activedescendant') ?? '')
+    const { left, bottom } = (active ?? event.currentTarget).getBoundingClientRect()
+    props.onMenu(selected, { x: left + 16, y: bottom })
+  } else return false
+  return true
+}

@@ -1,0 +1,134 @@
+import { useVirtualizer } from '@tanstack/react-virtual'
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { Icon } from '#renderer/components/ui/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
+import { type GraphProps, headerLabel, nodeLabel } from '../model.ts'
+import { actOnSelection, stepIndex } from '../navigation.ts'
+import { Status } from '../Status.tsx'
+import styles from './Outline.module.css'
+import { type OutlineRow, outlineRows } from './rows.ts'
+
+/** The graph as a tree view. Only the visible rows are rendered. */
+export function Outline(props: GraphProps): ReactNode {
+  const { groups, selected, onSelect } = props
+  const id = useId()
+  const scroller = useRef<HTMLDivElement>(null)
+  const [folded, setFolded] = useState<ReadonlySet<string>>(new Set())
+  const rows = useMemo(() => outlineRows(groups, folded), [groups, folded])
+  const active = rows.findIndex(row => row.id === selected)
+  const height = useSettings()?.density === 'comfortable' ? 32 : 26
+  const virtualizer = useVirtualizer({
+    count: rows.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => height,
+    overscan: 10,
+  })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an update that moves the selected row must not scroll
+  useEffect(() => {
+    if (active >= 0) virtualizer.scrollToIndex(active)
+  }, [virtualizer, selected])
+  const onToggle = (target: string) => {
+    if (rows.find(row => row.id === target)?.isFoldable)
+      setFolded(folded.symmetricDifference(new Set([target])))
+    else props.onToggle(target)
+  }
+  const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
+    const row = rows[active]
+    const isInward = command === 'ArrowRight' && row?.isExpanded === true
+    const next = stepIndex(isInward ? 'ArrowDown' : command, active, rows.length)
+    if (next !== null) onSelect(rows[next]?.id ?? null)
+    else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle(row.id)
+    else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle(row.id)
+    else if (command === 'ArrowLeft' && row !== undefined) onSelect(row.parent ?? row.id)
+    else if (!actOnSelection(event, { ...props, onToggle })) return
+    event.preventDefault()
+  }
+  const items = virtualizer.getVirtualItems()
+  return (
+    <div
+      ref={scroller}
+      className={styles.scroller}
+      role="tree"
+      aria-label={props.label}
+      tabIndex={0}
+      aria-activedescendant={items.some(({ index }) => index === active) ? id : undefined}
+      onKeyDown={onKeyDown}
+      onContextMenu={event => event.preventDefault()}
+    >
+      <div className={styles.body} role="presentation" style={{ height: virtualizer.getTotalSize() }}>
+        {items.map(({ index, start }) => {
+          const row = rows[index]
+          const place = { top: start, height, activeId: index === active ? id : undefined }
+          return row && <Row key={row.id} row={row} {...place} actions={{ ...props, onToggle }} />
+        })}
+      </div>
+    </div>
+  )
+}
+
+interface RowProps {
+  readonly row: OutlineRow
+  readonly top: number
+  readonly height: number
+  /** The element ID for `aria-activedescendant`. Only the selected row has it. */
+  readonly activeId: string | undefined
+  readonly actions: GraphProps
+}
+
+function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
+  const { id, content, relation, isExpanded } = row
+  const isNode = 'id' in content
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keyboard
+    // biome-ignore lint/a11y/useFocusableInteractive: the tree uses aria-activedescendant
+    <div
+      id={activeId}
+      role="treeitem"
+      aria-label={isNode ? `${relation} ${nodeLabel(content)}`.trim() : headerLabel(content)}
+      aria-level={row.level}
+      aria-posinset={row.position}
+      aria-setsize={row.siblings}
+      aria-expanded={isExpanded}
+      aria-selected={activeId !== undefined}
+      className={styles.row}
+      style={{ transform: `translateY(${top}px)`, height }}
+      onClick={({ target }) => {
+        actions.onSelect(id)
+        const isChevron = target instanceof Element && target.closest('[data-toggle]') !== null
+        if (isChevron && isExpanded !== undefined) actions.onToggle(id)
+      }}
+      onDoubleClick={({ target }) => {
+        if (target instanceof Element && target.closest('[data-toggle]') === null) actions.onOpen(id)
+      }}
+      onContextMenu={({ clientX: x, clientY: y }) => {
+        actions.onSelect(id)
+        actions.onMenu(id, { x, y })
+      }}
+    >
+      <span className={styles.indent} style={{ width: (row.level - 1) * 18 }} />
+      <span className={styles.toggle} data-toggle>
+        {isExpanded !== undefined && <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />}
+      </span>
+      {isNode ? (
+        <>
+          {relation !== '' && <span className={styles.relation}>{relation}</span>}
+          <content.icon className={styles.icon} aria-hidden="true" />
+          <span className="secondary-text">{content.caption}</span>
+          <span className={content.isHighlighted ? styles.highlighted : styles.title}>{content.title}</span>
+          <Status status={content.status} />
+          {content.below !== undefined && <Status status={content.below} />}
+          <span className="secondary-text">{content.summary}</span>
+        </>
+      ) : (
+        <>
+          <strong>{content.title}</strong>
+          <span className="secondary-text">{content.caption}</span>
+          <Status status={content.status} />
+          <span className="secondary-text">{content.summary}</span>
+        </>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,275 @@
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold virtualized rows and columns
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus and names the active cell
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
+import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Matrix.module.css'
+import { stepTo } from './rowKeys.ts'
+
+/** In pixels, as in Matrix.module.css. */
+const cellSize = 26
+const overscan = 2
+
+export type Mark =
+  | 'dot'
+  | 'half'
+  | 'triangle'
+  | 'square'
+  | 'diamond'
+  | 'plus'
+  | 'arrow'
+  | 'ring'
+  | 'dash'
+  | 'failure'
+
+export interface MatrixCell {
+  readonly row: number
+  readonly column: number
+}
+
+export interface MatrixHeader {
+  readonly id: string
+  readonly title: string
+  /** Shown after the title of a row. */
+  readonly detail?: string
+}
+
+interface MatrixProps {
+  readonly label: string
+  /** The header of the row titles. */
+  readonly corner: string
+  /** For short row titles. */
+  readonly isNarrow?: boolean
+  readonly rows: readonly MatrixHeader[]
+  readonly columns: readonly MatrixHeader[]
+  /** Called only for visible cells. */
+  readonly cellAt: (cell: MatrixCell) => {
+    readonly mark: Mark
+    readonly label: string
+    readonly detail: string
+  }
+  readonly active: MatrixCell
+  readonly onActive: (cell: MatrixCell) => void
+  /** Enter or a double click on a cell. */
+  readonly onOpen: (cell: MatrixCell) => void
+  readonly onOpenRow?: (row: number) => void
+  readonly onOpenColumn?: (column: number) => void
+}
+
+export function MarkLabel({ mark, label }: { readonly mark: Mark; readonly label: string }): ReactNode {
+  return (
+    <span className={styles.label} data-mark={mark}>
+      {label}
+    </span>
+  )
+}
+
+/** A grid of marks. Only the visible rows and columns are rendered. */
+export function Matrix(props: MatrixProps): ReactNode {
+  const { rows, columns, active, onActive, onOpen } = props
+  const id = useId()
+  const grid = useRef<HTMLDivElement>(null)
+  const { top, bottom, left, right } = useVisibleRange(grid, active)
+  const isRendered =
+    active.row >= top && active.row < bottom && active.column >= left && active.column < right
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const command = commandOf(event)
+    const target = moveTarget(command, active, rows.length, columns.length)
+    if (target !== null) onActive(target)
+    else if (command === 'Enter') onOpen(active)
+    else return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  const onClick = ({ target, detail }: MouseEvent): void => {
+    if (!(target instanceof Element)) return
+    const index = (name: string): number => Number(target.closest(`[${name}]`)?.getAttribute(name) ?? 0) - 2
+    const [row, column] = [index('aria-rowindex'), index('aria-colindex')]
+    if (row === -1 && column >= 0) props.onOpenColumn?.(column)
+    else if (row >= 0 && column === -1 && detail > 1) props.onOpenRow?.(row)
+    else if (row >= 0 && column >= 0 && detail > 1) onOpen({ row, column })
+    else if (row >= 0 && column >= -1) onActive({ row, column: column < 0 ? active.column : column })
+  }
+  return (
+    <div
+      ref={grid}
+      className={styles.matrix}
+      data-narrow={props.isNarrow}
+      role="grid"
+      aria-label={props.label}
+      aria-rowcount={rows.length + 1}
+      aria-colcount={columns.length + 1}
+      aria-activedescendant={isRendered ? id : undefined}
+      tabIndex={0}
+      {...takesRowKeys}
+      onKeyDown={onKeyDown}
+      onClick={onClick}
+    >
+      <div
+        role="rowgroup"
+        className={styles.content}
+        style={
+          {
+            width: `calc(var(--names) + ${columns.length * cellSize}px)`,
+            '--skipped': `${left * cellSize}px`,
+          } as CSSProperties
+        }
+      >
+        <MatrixHead {...props} {...{ left, right }} />
+        <div style={{ height: rows.length * cellSize, paddingTop: Math.min(top, rows.length) * cellSize }}>
+          {rows.slice(top, bottom).map((header, index) => (
+            <MatrixRow
+              key={header.id}
+              {...props}
+              {...{ header, left, right }}
+              row={top + index}
+              activeId={id}
+            />
+          ))}
+        </div>
+      </div>
+    </div>
+  )
+}
+
+type Visible = MatrixProps & { readonly left: number; readonly right: number }
+
+function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: Visible): ReactNode {
+  const longest = Math.max(...columns.map(({ title }) => title.length))
+  return (
+    <div
+      role="row"
+      aria-rowindex={1}
+      className={styles.head}
+      style={{ height: Math.min(150, longest * 6.6 + 20) }}
+    >
+      <div role="columnheader" aria-colindex={1} className={styles.corner}>
+        {visibleText(corner)}
+      </div>
+      {columns.slice(left, right).map(({ id, title }, index) => (
+        <div
+          key={id}
+          role="columnheader"
+          aria-colindex={left + index + 2}
+          className={styles.column}
+          title={visibleText(title)}
+          data-opens={onOpenColumn && true}
+          data-active={left + index === active.column || undefined}
+        >
+          {visibleText(title)}
+        </div>
+      ))}
+    </div>
+  )
+}
+
+function MatrixRow(
+  props: Visible & { readonly header: MatrixHeader; readonly row: number; readonly activeId: string },
+): ReactNode {
+  const { header, row, columns, left, right, active, activeId, cellAt } = props
+  const name = visibleText(header.title)
+  return (
+    <div
+      role="row"
+      aria-rowindex={row + 2}
+      className={styles.row}
+      data-active={row === active.row || undefined}
+    >
+      <div role="rowheader" aria-colindex={1} className={styles.header} title={name}>
+        <span className={styles.name}>{name}</span>
+        <span className={styles.detail}>{visibleText(header.detail ?? '')}</span>
+      </div>
+      {columns.slice(left, right).map(({ id, title }, offset) => {
+        const { mark, label, detail } = cellAt({ row, column: left + offset })
+        const isActive = row === active.row && left + offset === active.column
+        return (
+          <div
+            key={id}
+            id={isActive ? activeId : undefined}
+            role="gridcell"
+            aria-colindex={left + offset + 2}
+            aria-label={visibleText(`${title}: ${label}`)}
+            aria-selected={isActive}
+            title={visibleText(`${label}. ${detail}`)}
+            className={styles.cell}
+            data-mark={mark}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+function moveTarget(
+  command: string,
+  { row, column }: MatrixCell,
+  rows: number,
+  columns: number,
+): MatrixCell | null {
+  const columnFor: Readonly<Record<string, number>> = {
+    ArrowLeft: Math.max(0, column - 1),
+    ArrowRight: Math.min(columns - 1, column + 1),
+    Home: 0,
+    End: columns - 1,
+  }
+  if (columnFor[command] !== undefined) return { row, column: columnFor[command] }
+  const next = stepTo(command, row, rows)
+  return next === null ? null : { row: next, column }
+}
+
+/** The rows and columns to render. Also keeps the active cell in view. */
+function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: MatrixCell) {
+  const [range, setRange] = useState({ top: 0, bottom: 0, left: 0, right: 0 })
+  useLayoutEffect(() => {
+    const element = grid.current
+    if (element === null) return
+    const cellArea = () => {
+      const corner = element.querySelector<HTMLElement>('[role="columnheader"]')
+      return [
+        element.clientWidth - (corner?.offsetWidth ?? 0),
+        element.clientHeight - (corner?.offsetHeight ?? 0),
+      ] as const
+    }
+    const measure = (): void => {
+      if (element.clientHeight === 0) return
+      const [width, height] = cellArea()
+      const [top, bottom] = span(element.scrollTop, height)
+      const [left, right] = span(element.scrollLeft, width)
+      const next = { top, bottom, left, right }
+      setRange(last => (JSON.stringify(last) === JSON.stringify(next) ? last : next))
+    }
+    const [width, height] = cellArea()
+    element.scrollTo(revealed(element.scrollLeft, width, column), revealed(element.scrollTop, height, row))
+    measure()
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    element.addEventListener('scroll', measure, { passive: true })
+    return () => {
+      observer.disconnect()
+      element.removeEventListener('scroll', measure)
+    }
+  }, [grid, row, column])
+  return range
+}
+
+function span(offset: number, length: number): readonly [number, number] {
+  return [
+    Math.max(0, Math.floor(offset / cellSize) - overscan),
+    Math.ceil((offset + length) / cellSize) + overscan,
+  ]
+}
+
+function revealed(offset: number, length: number, index: number): number {
+  return Math.min(index * cellSize, Math.max(offset, (index + 1) * cellSize - length))
+}

@@ -1,0 +1,31 @@
+import { announceError } from '#renderer/components/ui/index.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import { type CreatableKind, starterManifest } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { type PolicyTemplate, templateManifest } from '#shared/policy/authoring/templates.ts'
+import { openEditor } from './review.ts'
+
+/** Opens a starter manifest with the create method, which never overwrites an object. The namespace defaults to the context's. */
+export function createObject(context: ContextId, kind: CreatableKind, namespace?: string): void {
+  const entry = currentContexts().find(({ id }) => id === context)
+  const target = namespace || entry?.namespace || 'default'
+  const text = starterManifest(kind, target)
+  const choices = {
+    name: 'create',
+    fieldValidation: 'Strict',
+    namespace: kind.namespaced ? target : '',
+  } as const
+  openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch(announceError)
+}
+
+/** Opens a policy template and its binding with the create method. */
+export function createPolicy(context: ContextId, template: PolicyTemplate): void {
+  const choices = { name: 'create', fieldValidation: 'Strict', namespace: '' } as const
+  openEditor({
+    context,
+    ref: null,
+    text: templateManifest(template),
+    choices,
+    title: `New policy ${template.name}`,
+  }).catch(announceError)
+}

@@ -1,0 +1,35 @@
+import { announce, announceError, copyText } from '#renderer/components/ui/index.ts'
+import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+
+/** The folder that something was saved in last, for as long as the page. */
+let lastFolder = '~/'
+
+/** What `SaveInFolder` needs. @param write saves into a folder and answers the path of the new file */
+export function savingInFolder(write: (folder: string) => Promise<{ readonly path: string }>) {
+  return {
+    folder: lastFolder,
+    save: async (folder: string) => {
+      try {
+        const { path } = await write(folder)
+        lastFolder = folder
+        announce(`Saved ${path}`)
+        return { path }
+      } catch (error) {
+        return { failure: errorBody(error).message }
+      }
+    },
+    choose: isDesktop() ? choose : undefined,
+    onCopy: (path: string) => void copyText(path, 'path'),
+  }
+}
+
+async function choose(): Promise<string | null> {
+  try {
+    const paths = await engine.call('host.pickPaths', { title: 'Select a folder', what: 'folder' })
+    return paths?.[0] ?? null
+  } catch (error) {
+    announceError(error)
+    return null
+  }
+}

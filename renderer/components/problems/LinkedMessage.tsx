@@ -1,0 +1,54 @@
+import { type ReactNode, useMemo } from 'react'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { findDenials } from '#shared/admission/trace/denials.ts'
+import type { CauseTarget } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from './CauseNotice.module.css'
+
+interface LinkedMessageProps {
+  readonly context: ContextId
+  /** The namespace of the object that reports the message. */
+  readonly namespace: string
+  readonly text: string
+  /** Called when the user follows a link. */
+  readonly onLeave?: () => void
+}
+
+/** Workload controllers create objects in their own namespace. Argo CD and Flux can use any namespace. */
+const workloadMessage = /^(Error creating|create (Pod|Claim) |pods |\w+ quota: |violates |\[?m(in|ax)imum )/i
+
+/** The message of a condition or event. The policy, binding, webhook or quota that it names is a link. */
+export function LinkedMessage({ context, namespace, text, onLeave }: LinkedMessageProps): ReactNode {
+  const denials = useMemo(() => findDenials(text), [text])
+  const params = { contexts: [context], text, namespace: workloadMessage.test(text) ? namespace : '' }
+  const causes = useStream('admission.causes', denials.length > 0 ? params : null).value?.[0]?.causes
+  const parts: ReactNode[] = []
+  let position = 0
+  for (const [index, { spans }] of denials.entries()) {
+    const [target, ...others] = causes?.[index]?.targets ?? []
+    if (target === undefined || target.type === 'access' || others.length > 0) continue
+    for (const [place, { start, end }] of spans.entries()) {
+      parts.push(
+        visibleText(text.slice(position, start)),
+        <a
+          key={start}
+          className={styles.link}
+          href={addressOf.cause(context, targetAt(target, place))}
+          onClick={onLeave}
+        >
+          {visibleText(text.slice(start, end))}
+        </a>,
+      )
+      position = end
+    }
+  }
+  // Only JSX children are shortened when they are too long to lay out, so do not return a bare array.
+  return <>{[...parts, visibleText(text.slice(position))]}</>
+}
+
+/** The second name in a policy's denial is the binding. */
+function targetAt(target: CauseTarget, place: number): CauseTarget {
+  if (target.type !== 'policy' || place === 0) return target
+  return { ...target, selection: { policy: '', binding: target.selection.binding, rules: [] } }
+}

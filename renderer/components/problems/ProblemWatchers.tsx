@@ -1,0 +1,80 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import { create } from 'zustand'
+import { useSessions, useStream, ViewActiveContext } from '#renderer/platform/live/index.ts'
+import type { ClusterProblems } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+const reports = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
+/** The contexts whose Overview is open, once for each open view. */
+const viewers = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
+
+/** Background checks start this long after connecting, so that the first view loads first. */
+const backgroundDelayMs = 2000
+const noResult = { problems: [], total: 0, risks: 0, isPaused: false, complete: true, staleSince: null }
+
+/** The problems of a context. Null while they are not being checked. */
+export function useProblems(context: ContextId): ClusterProblems | null {
+  return reports(state => state.get(context) ?? null)
+}
+
+/** While enabled, the context is checked without delay, whatever its size. */
+export function useForegroundProblems(context: ContextId, isEnabled: boolean): void {
+  useEffect(() => {
+    if (!isEnabled) return
+    viewers.setState(({ contexts }) => ({ contexts: [...contexts, context] }))
+    return () =>
+      viewers.setState(({ contexts }) => ({ contexts: contexts.toSpliced(contexts.indexOf(context), 1) }))
+  }, [context, isEnabled])
+}
+
+/** Holds the one subscription of each open context, which Overview and the badges share. Renders nothing. */
+export function ProblemWatchers(): ReactNode {
+  const foreground = viewers(state => state.contexts)
+  return useSessions()?.map(({ context, phase }) => (
+    <ViewActiveContext key={context} value={foreground.includes(context)}>
+      {phase !== 'closed' && (
+        <Watcher context={context} isReady={phase === 'ready'} isForeground={foreground.includes(context)} />
+      )}
+    </ViewActiveContext>
+  ))
+}
+
+interface WatcherProps {
+  readonly context: ContextId
+  readonly isReady: boolean
+  readonly isForeground: boolean
+}
+
+function Watcher({ context, isReady, isForeground }: WatcherProps): null {
+  const [isStarted, setIsStarted] = useState(false)
+  useEffect(() => {
+    if (!isReady) return
+    const timer = setTimeout(() => setIsStarted(true), isForeground ? 0 : backgroundDelayMs)
+    return () => clearTimeout(timer)
+  }, [isReady, isForeground])
+  // The background stream is paused in a very large cluster. Only then does Overview need a stream of its own.
+  const background = useStream(
+    'graph.problems',
+    isStarted || isForeground ? { context, isBackground: true } : null,
+  )
+  const isPaused = background.value?.isPaused
+  const foreground = useStream(
+    'graph.problems',
+    isPaused && isForeground ? { context, isBackground: false } : null,
+  )
+  const { value, error } = isPaused && (foreground.value ?? foreground.error) ? foreground : background
+  useEffect(() => {
+    if (error === null)
+      publish(
+        context,
+        value && isForeground && value.isPaused ? { ...value, complete: false, unreadable: [] } : value,
+      )
+    else publish(context, { ...noResult, unreadable: [{ kind: 'Cluster', error }] })
+  }, [context, isForeground, value, error])
+  useEffect(() => () => publish(context, null), [context])
+  return null
+}
+
+function publish(context: ContextId, report: ClusterProblems | null): void {
+  reports.setState(state => new Map(state).set(context, report), true)
+}

@@ -1,0 +1,122 @@
+import type { ReactNode } from 'react'
+import { Age, Chip, type Meaning } from '#renderer/components/ui/index.ts'
+import { useDiscovery } from '#renderer/platform/live/index.ts'
+import { addressOf, formatAddress } from '#renderer/routing/index.ts'
+import type { Discovery, Violation } from '#shared/ipc/index.ts'
+import { type ContextId, type ObjectRef, parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import { ruleLabel, sourceRule } from '#shared/policy/audit/labels.ts'
+import type { AuditEffect } from '#shared/policy/audit/types.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './ViolationLine.module.css'
+
+interface EffectLook {
+  /** As a chip, e.g. `denied`. */
+  readonly word: string
+  readonly meaning: Meaning | undefined
+}
+
+export const effectLooks: Readonly<Record<AuditEffect, EffectLook>> = {
+  denied: { word: 'denied', meaning: 'bad' },
+  reported: { word: 'failed', meaning: 'bad' },
+  error: { word: 'errored', meaning: 'bad' },
+  warned: { word: 'warned', meaning: 'warning' },
+  audited: { word: 'audited', meaning: undefined },
+  mutated: { word: 'mutated', meaning: undefined },
+  called: { word: 'calls webhook', meaning: 'unknown' },
+  unknown: { word: 'unknown', meaning: 'unknown' },
+}
+
+const sourceLabels = { audit: 'Audit', report: 'Report', constraint: 'Constraint' } as const
+
+export const sourceLabel = ({ source }: Violation): string => sourceLabels[source ?? 'audit']
+
+function EffectChip({ effect }: { readonly effect: AuditEffect | 'notEvaluated' }): ReactNode {
+  if (effect === 'notEvaluated') return <Chip meaning="unknown">not evaluated</Chip>
+  return <Chip meaning={effectLooks[effect].meaning}>{effectLooks[effect].word}</Chip>
+}
+
+/** Null if the cluster does not serve the object's kind. */
+export function violationRef(
+  discovery: Discovery | null,
+  { apiVersion, kind, namespace, name }: Violation['object'],
+): ObjectRef | null {
+  const { group, version } = parseApiVersion(apiVersion)
+  const served = discovery?.resources.filter(
+    info => info.kind === kind && (apiVersion === '' || info.group === group),
+  )
+  const info = served?.find(each => each.version === version) ?? served?.[0]
+  if (info === undefined || name === '') return null
+  return { resource: { group: info.group, version: info.version, resource: info.resource }, namespace, name }
+}
+
+/** Null for a tool that only writes reports, whose policies are not objects in the cluster. */
+function policyAddress(context: ContextId, violation: Violation): string | null {
+  const { engine = 'Kubernetes', kind, policy, binding: name } = sourceRule(violation)
+  if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
+    return null
+  const namespace = /^(Policy$|Namespaced)/.test(kind) ? violation.object.namespace : ''
+  const id =
+    engine === 'Kubernetes'
+      ? `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${policy}`
+      : [kind, namespace, policy].filter(Boolean).join('/')
+  const binding = kind === 'ConstraintTemplate' && name ? `${policy}/${name}` : ''
+  return formatAddress({ view: 'policies', context, selection: { policy: id, binding, rules: [] } })
+}
+
+interface ViolationLineProps {
+  readonly context: ContextId
+  readonly violation: Violation
+  /** The part that the surrounding page already names. */
+  readonly omit?: 'policy' | 'object'
+}
+
+/** One result with its whole message, and links to its policy and object. */
+export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
+  const { effect, object, objects, message, time, change, members, count = 0 } = violation
+  const ref = violationRef(useDiscovery(context), object)
+  const address = change === undefined ? policyAddress(context, violation) : null
+  const label = visibleText(ruleLabel(violation))
+  const name =
+    objects === undefined
+      ? visibleText([object.namespace, object.name].filter(Boolean).join('/'))
+      : counted(objects, 'object')
+  return (
+    <div className={styles.violation}>
+      <div className={styles.violationHead}>
+        <EffectChip
+          effect={effect === 'unknown' && violation.engine !== undefined ? 'notEvaluated' : effect}
+        />
+        {omit !== 'policy' && (address === null ? <span>{label}</span> : <a href={address}>{label}</a>)}
+        {omit !== 'object' && (
+          <span>
+            {visibleText(object.kind)}{' '}
+            {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
+          </span>
+        )}
+        <span className={styles.quiet}>
+          {sourceLabel(violation)}
+          {time ? (
+            <>
+              , <Age since={time} /> ago
+            </>
+          ) : null}
+        </span>
+      </div>
+      {visibleText(message)}
+      {members !== undefined && (
+        <details className={styles.members} open={omit === undefined}>
+          <summary>{count > 1 ? counted(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>
+          {members.map(member => (
+            <ViolationLine
+              key={JSON.stringify(member)}
+              context={context}
+              omit="policy"
+              violation={member.message === message ? { ...member, message: '' } : member}
+            />
+          ))}
+          {count > members.length && 'To list all results, select “Group by nothing” in Violations.'}
+        </details>
+      )}
+    </div>
+  )
+}

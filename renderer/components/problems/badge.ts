@@ -1,0 +1,24 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { healthMeaning } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { useProblems } from './ProblemWatchers.tsx'
+
+export interface ProblemBadge {
+  readonly meaning: Meaning
+  readonly count: number
+  /** For example `3 problems`. */
+  readonly text: string
+}
+
+/** The problem count of a context. Null if there are no problems or the context is not being checked. */
+export function useProblemBadge(context: ContextId): ProblemBadge | null {
+  const report = useProblems(context)
+  const worst = report?.problems[0]
+  if (report === null || worst === undefined) return null
+  return {
+    meaning: healthMeaning(worst.state) ?? 'unknown',
+    count: report.total,
+    text: `${report.isPaused ? 'At least ' : ''}${counted(report.total, 'problem')}`,
+  }
+}

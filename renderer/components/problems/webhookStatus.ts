@@ -1,0 +1,24 @@
+import { useMemo } from 'react'
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { useFindings } from '#renderer/platform/live/index.ts'
+import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** By `WebhookEntry.id`. */
+export type WebhookStatuses = ReadonlyMap<string, WebhookHealth>
+
+export function useWebhookStatuses(context: ContextId): WebhookStatuses {
+  const { value } = useFindings(context)
+  return useMemo(() => new Map(value?.webhooks.map(each => [each.id, each])), [value])
+}
+
+const looks = {
+  failing: { meaning: 'bad', label: 'Failing' },
+  slow: { meaning: 'warning', label: 'Slow' },
+  working: { meaning: 'good', label: 'Working' },
+  notVerified: { meaning: 'unknown', label: 'Not verified' },
+} as const
+
+export function statusLook(health: WebhookHealth | undefined): { meaning: Meaning; label: string } {
+  return health === undefined ? { meaning: 'unknown', label: 'Checking…' } : looks[health.status]
+}

@@ -1,0 +1,18 @@
+import { Banner } from '#renderer/components/ui/index.ts'
+import { useSession } from '#renderer/platform/live/index.ts'
+import { type ContextId, formatAge } from '#shared/kube/index.ts'
+
+/** Warns that ages are wrong because the local clock and the API server's clock differ. */
+export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
+  const skew = useSession(context)?.clockSkew
+  if (skew === undefined) return null
+  const amount = formatAge(Math.round(Math.abs(skew) / 60_000) * 60_000)
+  return (
+    <Banner meaning="warning">
+      <strong>Clock skew.</strong>{' '}
+      {skew > 0
+        ? `The API server's clock is ${amount} ahead of your computer's clock, so objects appear newer than they are.`
+        : `The API server's clock is ${amount} behind your computer's clock, so objects appear older than they are.`}
+    </Banner>
+  )
+}

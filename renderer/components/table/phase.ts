@@ -1,0 +1,198 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { type AppErrorBody, assertNever, isNotInDump } from '#shared/errors/index.ts'
+import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
+
+/** How current the rows are, over all sources, as the worst that must be said of one of them. */
+export type Liveness =
+  | { readonly state: 'live'; readonly fallback?: WatchFallback }
+  | { readonly state: 'waiting' }
+  | { readonly state: 'loading'; readonly received: number; readonly total: number | null }
+  | {
+      readonly state: 'stale'
+      readonly since: number
+      readonly reason: AppErrorBody
+      readonly retryAt: number | null
+    }
+  | {
+      readonly state: 'relisting'
+      readonly since: number
+      readonly received: number
+      readonly total: number | null
+    }
+  /** Some sources have no rows to give; the others are live. */
+  | { readonly state: 'partial'; readonly fallback?: WatchFallback }
+  /** No source has rows to give; `since` is there where rows of before are kept. */
+  | { readonly state: 'absent'; readonly since?: number }
+
+/** Something that a reader must know of one or several sources, with what can be done. */
+export interface Notice {
+  readonly meaning: Meaning
+  readonly title: string
+  readonly detail: string
+  readonly causes: readonly string[]
+  /** Namespaces to offer instead. */
+  readonly readableNamespaces: readonly string[]
+  readonly sources: readonly SourceStatus[]
+  readonly canRetry: boolean
+  /** The server could not make sense of what was asked: a selector, most likely. */
+  readonly isRequestWrong: boolean
+}
+
+/** What holds for the list as a whole. */
+export function livenessOf(sources: readonly SourceStatus[]): Liveness {
+  const phases = sources.map(source => source.status)
+  const stale = oldest(phases.filter(phase => phase.phase === 'stale'))
+  if (stale !== undefined)
+    return { state: 'stale', since: stale.since, reason: stale.reason, retryAt: stale.retryAt }
+  const relisting = phases.filter(phase => phase.phase === 'relisting')
+  const relist = oldest(relisting)
+  if (relist !== undefined) return { state: 'relisting', since: relist.since, ...progress(relisting) }
+  const loading = phases.filter(phase => phase.phase === 'loading')
+  if (loading.length > 0) return { state: 'loading', ...progress(loading) }
+  if (phases.some(phase => phase.phase === 'waiting')) return { state: 'waiting' }
+  const fallback = (['polling', 'unconfirmed'] as const).find(one =>
+    phases.some(phase => phase.phase === 'live' && phase.fallback === one),
+  )
+  if (phases.every(phase => phase.phase === 'live')) return { state: 'live', ...(fallback && { fallback }) }
+  if (phases.some(phase => phase.phase === 'live')) return { state: 'partial', ...(fallback && { fallback }) }
+  const kept = oldest(
+    phases.flatMap(phase => ('since' in phase && phase.since !== undefined ? [{ since: phase.since }] : [])),
+  )
+  return { state: 'absent', ...kept }
+}
+
+function oldest<T extends { readonly since: number }>(phases: readonly T[]): T | undefined {
+  return phases.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
+}
+
+function progress(phases: readonly { readonly received: number; readonly total: number | null }[]): {
+  readonly received: number
+  readonly total: number | null
+} {
+  const received = phases.reduce((sum, phase) => sum + phase.received, 0)
+  const total = phases.reduce<number | null>(
+    (sum, phase) => (sum === null || phase.total === null ? null : sum + phase.total),
+    0,
+  )
+  return { received, total }
+}
+
+const count = new Intl.NumberFormat()
+
+/** `4,500 of 10,231`, or `4,500` while the total is not known. */
+export function progressText(received: number, total: number | null): string {
+  return total === null
+    ? count.format(received)
+    : `${count.format(received)} of ${count.format(Math.max(total, received))}`
+}
+
+/**
+ * Why sources give no rows, the same reason told once. The error's own words name verb,
+ * resource and scope.
+ * @param plural of the kind, for titles
+ */
+export function noticesOf(
+  sources: readonly SourceStatus[],
+  plural: string,
+  isNamespaced = true,
+): readonly Notice[] {
+  const notices = new Map<string, Notice>()
+  for (const source of sources) {
+    const notice = noticeOf(source, plural, isNamespaced)
+    if (notice === null) continue
+    const key = `${notice.title} ${notice.detail}`
+    const same = notices.get(key)
+    notices.set(
+      key,
+      same === undefined
+        ? notice
+        : {
+            ...same,
+            sources: [...same.sources, source],
+            readableNamespaces: [...new Set([...same.readableNamespaces, ...notice.readableNamespaces])],
+          },
+    )
+  }
+  return [...notices.values()]
+}
+
+function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
+  const status: SourcePhase = source.status
+  switch (status.phase) {
+    case 'live':
+      if (status.partial === undefined) return null
+      return { ...plain(source, status.partial), meaning: 'unknown', title: 'Incomplete list' }
+    case 'waiting':
+    case 'loading':
+    case 'stale':
+    case 'relisting':
+      return null
+    case 'denied':
+      return {
+        ...plain(source, status.error),
+        meaning: 'unknown',
+        title: isNamespaced
+          ? `No permission to list ${plural} ${scopeText(source.namespace)}`
+          : `No permission to list ${plural}`,
+        readableNamespaces: status.readableNamespaces,
+      }
+    case 'loginNeeded':
+      return {
+        ...plain(source, status.error),
+        meaning: 'warning',
+        title: 'Login required',
+        canRetry: true,
+      }
+    case 'kindGone':
+      if (isNotInDump(status.error))
+        return {
+          ...plain(source, status.error),
+          meaning: 'unknown',
+          title: `The snapshot contains no ${plural}`,
+        }
+      return {
+        ...plain(source, status.error),
+        meaning: 'warning',
+        title: `This cluster does not serve ${plural}`,
+        detail: 'The resource name may be wrong, or its CRD may have been deleted.',
+        causes: [status.error.message],
+      }
+    case 'failed':
+      return {
+        ...plain(source, status.error),
+        meaning: 'bad',
+        title: `Could not load ${plural}`,
+        canRetry: status.error.kind !== 'invalid',
+      }
+    default:
+      return assertNever(status)
+  }
+}
+
+function plain(source: SourceStatus, error: AppErrorBody): Notice {
+  return {
+    meaning: 'bad',
+    title: '',
+    detail: isOld(source.status)
+      ? `${ended(error.message)} These rows may be out of date.`
+      : ended(error.message),
+    causes: error.causes ?? [],
+    readableNamespaces: [],
+    sources: [source],
+    canRetry: false,
+    isRequestWrong: error.kind === 'invalid' && source.status.phase !== 'live',
+  }
+}
+
+function isOld(status: SourcePhase): boolean {
+  return 'since' in status && status.since !== undefined
+}
+
+function scopeText(namespace: string): string {
+  return namespace === '' ? 'in all namespaces' : `in namespace ${namespace}`
+}
+
+/** Servers end their messages with a full stop, or not; what follows begins a sentence. */
+export function ended(message: string): string {
+  return /[.!?…]$/.test(message.trimEnd()) ? message : `${message}.`
+}

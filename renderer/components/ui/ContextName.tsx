@@ -1,0 +1,17 @@
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './ContextName.module.css'
+
+export interface ContextNameProps {
+  /** Null: no kubeconfig names it any more. */
+  readonly entry: { readonly name: string; readonly label: string; readonly colour: number } | null
+}
+
+/** The label and color of a context, with its full name on hover. */
+export function ContextName({ entry }: ContextNameProps) {
+  return (
+    <span className={styles.context} title={visibleText(entry?.name ?? '')}>
+      <span className={styles.dot} data-context-colour={entry?.colour ?? 11} />
+      {entry?.label ?? 'Unknown context'}
+    </span>
+  )
+}

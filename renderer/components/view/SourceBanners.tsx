@@ -1,0 +1,117 @@
+import type { ReactNode } from 'react'
+import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
+import { useIsDisconnected } from '#renderer/platform/live/index.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import type { ContextId, SourceNote } from '#shared/kube/index.ts'
+
+/** What holds for the whole view: lost connection, kinds that may not be read or are not served. */
+export function SourceBanners({
+  context,
+  sources,
+  error,
+}: {
+  readonly context: ContextId
+  readonly sources: readonly SourceNote[]
+  readonly error: AppErrorBody | null
+}) {
+  const isDisconnected = useIsDisconnected(context)
+  const stale = sources.filter(source => source.state === 'stale')
+  const since = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
+  const unreadable = sources.filter(source => source.state === 'unreadable')
+  const denied = unreadable.filter(source => source.error?.kind === 'denied')
+  const away = unreadable.filter(source => isNotInDump(source.error))
+  const failed = unreadable.filter(source => source.error?.kind !== 'denied' && !away.includes(source))
+  const notServed = sources.filter(source => source.state === 'notServed')
+  return (
+    <>
+      {error !== null && <Banner meaning="bad">{error.message} The data may be out of date.</Banner>}
+      {stale.length > 0 && !isDisconnected && (
+        <Banner meaning="warning">
+          Connection lost. Reconnecting…{' '}
+          {Number.isFinite(since) && (
+            <>
+              {' '}
+              Last updated <Age since={since} /> ago.{' '}
+            </>
+          )}
+        </Banner>
+      )}
+      {denied.length > 0 && (
+        <Banner meaning="unknown">
+          No permission to list{' '}
+          {namesInWords(
+            denied.map(source => source.kind),
+            6,
+          )}{' '}
+          objects at the cluster scope. Related results are shown as unknown.
+        </Banner>
+      )}
+      {away.length > 0 && (
+        <Banner meaning="unknown">
+          The snapshot does not include all{' '}
+          {namesInWords(
+            away.map(source => source.kind),
+            6,
+          )}{' '}
+          objects. Related results are shown as unknown.
+        </Banner>
+      )}
+      {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
+        <Banner key={message} meaning="unknown">
+          Could not load{' '}
+          {namesInWords(
+            group.map(source => source.kind),
+            6,
+          )}{' '}
+          objects: {message}
+        </Banner>
+      ))}
+      {notServed.length > 0 && (
+        <Banner meaning="unknown">
+          The API server does not serve {notServed.map(source => source.kind).join(', ')}.
+        </Banner>
+      )}
+    </>
+  )
+}
+
+export interface WholeStateProps {
+  readonly sources: readonly SourceNote[]
+  /** What the view shows, in plural, e.g. `policies`. */
+  readonly plural: string
+  /** What it means that there are none. */
+  readonly meaning: string
+  /** Shown only when the list is known to be empty. */
+  readonly actions?: ReactNode
+}
+
+/** What stands in place of an empty view: loading, denied, not served, or really none. */
+export function WholeState({ sources, plural, meaning, actions }: WholeStateProps) {
+  const needed = sources.filter(source => source.kind !== 'Namespace')
+  if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
+  const unreadable = needed.filter(source => source.state === 'unreadable')
+  if (unreadable.length > 0) {
+    return (
+      <EmptyState
+        meaning="unknown"
+        title={`Could not load ${plural}`}
+        detail={
+          unreadable.every(source => isNotInDump(source.error))
+            ? `The snapshot includes no ${plural}. The cluster may still have some.`
+            : `The cluster may still have active ${plural}.`
+        }
+        causes={[...new Set(unreadable.map(source => source.error?.message ?? ''))]}
+      />
+    )
+  }
+  if (needed.every(source => source.state === 'notServed')) {
+    return (
+      <EmptyState
+        title={`This cluster does not support ${plural}`}
+        detail={`The API server does not serve ${needed.map(source => source.kind).join(', ')}. A newer Kubernetes version is required.`}
+      />
+    )
+  }
+  return <EmptyState title={`No ${plural}`} detail={meaning} actions={actions} />
+}

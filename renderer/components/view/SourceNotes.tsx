@@ -1,0 +1,49 @@
+import { Age, Chip } from '#renderer/components/ui/index.ts'
+import type { OverviewSource } from '#shared/ipc/index.ts'
+import styles from './SourceView.module.css'
+
+/** What must be said of the kinds that figures are made of: denied, stale, read in part. */
+export function SourceNotes({ sources }: { readonly sources: readonly OverviewSource[] }) {
+  return sources.map(source => <SourceNote key={source.kind} source={source} />)
+}
+
+function SourceNote({ source }: { readonly source: OverviewSource }) {
+  const { kind, state, error, since, namespaces, received, expected } = source
+  const what = `${kind}s`
+  if (state === 'loading' && received > 0)
+    return (
+      <p className={styles.note}>
+        <Chip>{`Loading ${what}`}</Chip>
+        {expected === null
+          ? received.toLocaleString()
+          : `${received.toLocaleString()} of ${expected.toLocaleString()}`}
+      </p>
+    )
+  if (state === 'unreadable')
+    return (
+      <p className={styles.note}>
+        <Chip meaning="unknown">{`Could not list ${what}`}</Chip>
+        <span>{error?.message}</span>
+      </p>
+    )
+  if (state === 'stale')
+    return (
+      <p className={styles.note}>
+        <Chip meaning="warning">
+          {what} last updated <Age since={since} /> ago
+        </Chip>
+        <span>{error?.message}</span>
+      </p>
+    )
+  if (error === null) return null
+  return (
+    <p className={styles.note}>
+      <Chip meaning="unknown">
+        {namespaces.length === 0
+          ? `Some ${what} may be missing`
+          : `Showing only ${what} in ${namespaces.join(', ')}`}
+      </Chip>
+      <span>{error?.message}</span>
+    </p>
+  )
+}

@@ -1,0 +1,55 @@
+import { celProblems } from '#renderer/components/cel/problems.ts'
+import type { CelScope, CelSetup, KindName } from '#renderer/components/cel/targets.ts'
+import type { SchemaSet } from '#shared/diff/index.ts'
+import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
+import type { ManifestProblem } from '#shared/manifest/problems.ts'
+import { schemaProblems } from '#shared/manifest/schemaProblems.ts'
+import { schemaKey } from './schemaKey.ts'
+
+/** `partial`: what its kind requires may be missing, since it is applied to what has it. A `patch` need be no object. */
+export type TextForm = 'whole' | 'partial' | 'patch'
+
+export interface Reading {
+  readonly problems: readonly ManifestProblem[]
+  /** Kinds of the documents: what schemas are wanted of. */
+  readonly kinds: readonly { readonly apiVersion: string; readonly kind: string }[]
+  readonly scopes: readonly CelScope[]
+}
+
+/** What is wrong with a text, by itself and against the schemas that are known. */
+export function readProblems(
+  text: string,
+  schemas: ReadonlyMap<string, SchemaSet | null>,
+  form: TextForm,
+  cel: CelSetup | null,
+): Reading {
+  if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [], scopes: [] }
+  const isPartial = form === 'partial'
+  const { documents, problems } = parseManifest(text)
+  const found = [...problems]
+  const kinds = new Map<string, KindName>()
+  const scopes: CelScope[] = []
+  const schemaOf = ({ apiVersion, kind }: KindName): SchemaSet | null | undefined => {
+    const key = schemaKey(apiVersion, kind)
+    kinds.set(key, { apiVersion, kind })
+    return schemas.get(key)
+  }
+  for (const { index, object } of documents) {
+    if (object === null) continue
+    const schema = schemaOf(object)
+    if (schema) found.push(...schemaProblems(text, index, schema, { isPartial }))
+    if (cel === null) continue
+    const checked = celProblems(text, index, object, cel, schemaOf)
+    found.push(...checked.problems)
+    scopes.push(...checked.scopes)
+  }
+  return { problems: withoutDoubles(found), kinds: [...kinds.values()], scopes }
+}
+
+const grade = { error: 0, warning: 1, note: 2 } as const
+
+/** Of what is said of one place, only the gravest: the others are the same in other words. */
+function withoutDoubles(problems: readonly ManifestProblem[]): readonly ManifestProblem[] {
+  const sorted = problems.toSorted((a, b) => a.from - b.from || grade[a.severity] - grade[b.severity])
+  return sorted.filter(({ from }, index) => from !== sorted[index - 1]?.from)
+}

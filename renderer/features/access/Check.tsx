@@ -1,0 +1,132 @@
+import type { ReactNode } from 'react'
+import { openEditor } from '#renderer/components/panels/review.ts'
+import {
+  announce,
+  Button,
+  CodeBlock,
+  copyText,
+  type Meaning,
+  MeaningMark,
+} from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { RequestAnswer } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { NearGrant } from '#shared/rbac/permissions.ts'
+import { requestText } from '#shared/rbac/subjects.ts'
+import styles from './Access.module.css'
+import { GrantLinks, ruleTargets, ruleVerbs, type TabProps } from './parts.tsx'
+
+const differences: Readonly<Record<NearGrant['differs'], string>> = {
+  verb: 'Other verbs',
+  namespace: 'Another namespace',
+  name: 'Other objects',
+  subresource: 'Not the subresource',
+  group: 'Another API group',
+}
+
+/** The API server's answer takes precedence over RBAC. */
+function verdictOf(
+  { isAllowed, review }: RequestAnswer,
+  isIncomplete: boolean,
+): { readonly title: string; readonly meaning: Meaning; readonly note: string } {
+  if (review.state === 'pending') return { title: 'Checking', meaning: 'unknown', note: '' }
+  if (review.state === 'allowed') {
+    const source = isIncomplete
+      ? 'a binding that could not be read, or another authorizer'
+      : 'another authorizer'
+    return {
+      title: 'Allowed',
+      meaning: 'good',
+      note: isAllowed
+        ? 'Confirmed by an access review.'
+        : `The API server allows it through ${source}. ${review.reason}`,
+    }
+  }
+  if (review.state === 'denied')
+    return {
+      title: 'Forbidden',
+      meaning: 'bad',
+      note: `${isAllowed ? 'RBAC allows it, but another authorizer denies it.' : 'Confirmed by an access review.'} ${review.reason}`,
+    }
+  const note =
+    review.state === 'failed'
+      ? `Could not confirm this with an access review: ${review.reason}`
+      : 'Based on RBAC only.'
+  if (isAllowed) return { title: 'Allowed by RBAC', meaning: 'unknown', note }
+  return isIncomplete
+    ? { title: 'Unknown', meaning: 'unknown', note }
+    : { title: 'Forbidden by RBAC', meaning: 'bad', note }
+}
+
+/** Whether one subject can make one request. If not, the nearest grants and a role that would allow it. */
+export function Check({ context, answer, change, isIncomplete }: TabProps<RequestAnswer>): ReactNode {
+  const { identity, request, isAllowed, grant, review, nearest, draft } = answer
+  const { title, meaning, note } = verdictOf(answer, isIncomplete)
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const openDraft = (): void => {
+    const choices = { name: 'create', fieldValidation: 'Strict', namespace: request.namespace } as const
+    openEditor({ context, ref: null, text: draft, choices, title: 'New role and binding' }).catch(
+      (error: unknown) => announce(errorBody(error).message),
+    )
+  }
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region needs the keyboard focus
+    <section className={styles.page} aria-label="Answer" tabIndex={0}>
+      <h2 className={styles.verdict} aria-live="polite">
+        <MeaningMark meaning={meaning} />
+        {visibleText(`${title}: ${requestText(request)}`)}
+      </h2>
+      <p className={styles.note}>
+        {visibleText(
+          `As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`,
+        )}
+      </p>
+      {answer.note !== '' && <p className={styles.note}>{visibleText(answer.note)}</p>}
+      {meaning === 'bad' && identity.username !== '' && identity.groups.join() === 'system:authenticated' && (
+        <p>
+          The user may belong to other groups, which Gatehouse cannot see. A binding to one of them could
+          allow the request. Select <strong>Show who can</strong> to list the groups that are allowed.
+        </p>
+      )}
+      {grant !== null && (
+        <p>
+          Granted by <GrantLinks context={context} grant={grant} />
+        </p>
+      )}
+      {!isAllowed && review.state !== 'allowed' && review.state !== 'pending' && (
+        <>
+          <h3>Nearest grants</h3>
+          {nearest.length === 0 && (
+            <p className={styles.note}>
+              {isIncomplete ? 'None among the readable roles.' : 'The subject has no similar permission.'}
+            </p>
+          )}
+          <ul className={styles.list}>
+            {nearest.map(each => (
+              <li key={JSON.stringify(each)}>
+                {visibleText(
+                  `${differences[each.differs]}: ${ruleVerbs(each.rule)} on ${ruleTargets(each.rule)}`,
+                )}
+                <div className={styles.note}>
+                  <GrantLinks context={context} grant={each} />
+                </div>
+              </li>
+            ))}
+          </ul>
+          <h3>Minimal role and binding</h3>
+          <div className={styles.actions}>
+            {!isSnapshot && (
+              <Button look="primary" onPress={openDraft}>
+                Open as draft
+              </Button>
+            )}
+            <Button onPress={() => void copyText(draft, 'the YAML')}>Copy YAML</Button>
+            <Button onPress={() => change({ tab: '', verb: request.verb })}>Show who can</Button>
+          </div>
+          <CodeBlock label="Role and binding">{draft}</CodeBlock>
+        </>
+      )}
+    </section>
+  )
+}

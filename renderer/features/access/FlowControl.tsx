@@ -1,0 +1,66 @@
+import { type ReactNode, useMemo } from 'react'
+import { type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { EmptyState } from '#renderer/components/ui/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { FlowAnswer } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Access.module.css'
+import { column, type TabProps } from './parts.tsx'
+
+const columns = [column('Name'), column('Precedence', 'integer'), column('Priority level'), column('Limit')]
+const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' }
+
+export function FlowControl({
+  context,
+  place,
+  answer: { schemas, match },
+  isIncomplete,
+}: TabProps<FlowAnswer>): ReactNode {
+  const rows = useMemo(
+    () =>
+      schemas.map(
+        ({ name, precedence, priorityLevel, limit }): LocalRow => ({
+          key: name,
+          namespace: '',
+          name,
+          cells: [name, precedence, priorityLevel, limit],
+          figures: {},
+        }),
+      ),
+    [schemas],
+  )
+  const matched = typeof match === 'object' ? schemas.find(({ name }) => name === match?.name) : undefined
+  const throttled = schemas.find(({ uid }) => uid !== '' && uid === place.schema)
+  const key = (throttled ?? matched)?.name
+  const reveal = useMemo(() => (key === undefined ? undefined : { key }), [key])
+  if (schemas.length === 0)
+    return (
+      <EmptyState
+        title={isIncomplete ? 'Could not load FlowSchemas' : 'No FlowSchemas found'}
+        detail="FlowSchemas assign requests to the API server’s priority levels."
+      />
+    )
+  return (
+    <>
+      <div className={styles.summary}>
+        <h2 className={styles.verdict} aria-live="polite">
+          {visibleText(
+            typeof match === 'string'
+              ? match
+              : matched === undefined
+                ? 'No FlowSchema matches'
+                : `Matches ${matched.name} (rules[${match?.rule}]), priority level ${matched.priorityLevel}`,
+          )}
+        </h2>
+        {throttled && <span>{visibleText(`The throttled requests matched ${throttled.name}.`)}</span>}
+      </div>
+      <LocalTable
+        label="FlowSchemas"
+        {...{ context, columns, rows, reveal }}
+        firstSort={{ column: 'Precedence', descending: false }}
+        onOpen={({ name }) => navigate(addressOf.object(context, { resource, namespace: '', name }))}
+      />
+      <p className={styles.footnote}>The matching FlowSchema with the lowest precedence number applies.</p>
+    </>
+  )
+}

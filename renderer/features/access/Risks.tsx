@@ -1,0 +1,143 @@
+import { type ReactNode, useState } from 'react'
+import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { RisksAnswer } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
+import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Access.module.css'
+import { RbacLink, type TabProps } from './parts.tsx'
+
+const maxItems = 100
+
+export function Risks({ context, answer, isIncomplete }: TabProps<RisksAnswer>): ReactNode {
+  const [showsDefaults, setShowsDefaults] = useState(false)
+  const [filter, setFilter] = useState('')
+  const isShown = (isDefault: boolean, text: string): boolean =>
+    (showsDefaults || !isDefault) && text.toLowerCase().includes(filter.trim().toLowerCase())
+  const paths = answer.paths.filter(({ isDefault, subject }) => isShown(isDefault, rbacLabel(subject)))
+  const problems = answer.problems.filter(({ isDefault, ref, message }) =>
+    isShown(isDefault, `${rbacLabel(ref)} ${message}`),
+  )
+  const defaults = [...answer.paths, ...answer.problems].filter(({ isDefault }) => isDefault).length
+  const pathItem = (path: EscalationPath): ReactNode => (
+    <PathItem key={subjectKey(path.subject)} context={context} path={path} />
+  )
+  return (
+    <>
+      <div className={styles.summary}>
+        <FilterText label="Filter risks" value={filter} onChange={setFilter} />
+        <Checkbox
+          isChecked={showsDefaults}
+          onChange={setShowsDefaults}
+        >{`Show ${counted(defaults, 'Kubernetes default')}`}</Checkbox>
+      </div>
+      {paths.length + problems.length === 0 ? (
+        <EmptyState
+          title={
+            filter !== ''
+              ? 'No risks match the filter'
+              : isIncomplete
+                ? 'No risks found in what could be checked'
+                : 'No risks found'
+          }
+          detail="Gatehouse checks for paths to cluster-admin, bindings to missing roles or ServiceAccounts, and anonymous access."
+        />
+      ) : (
+        <div className={styles.page}>
+          <Group
+            title="Can become cluster administrator"
+            items={paths.filter(({ steps }) => steps.length > 0)}
+            render={pathItem}
+          />
+          <Group
+            title="Binding problems"
+            items={problems}
+            render={({ ref, message }) => (
+              <li key={rbacLabel(ref) + message}>
+                <RbacLink context={context} target={ref} />: {visibleText(message)}
+              </li>
+            )}
+          />
+          <Group
+            title="Cluster administrators"
+            items={paths.filter(({ steps }) => steps.length === 0)}
+            render={pathItem}
+          />
+        </div>
+      )}
+      <p className={styles.footnote}>Paths follow RBAC only. Admission policies can block a step.</p>
+    </>
+  )
+}
+
+function Group<Item>({
+  title,
+  items,
+  render,
+}: {
+  readonly title: string
+  readonly items: readonly Item[]
+  readonly render: (item: Item) => ReactNode
+}): ReactNode {
+  if (items.length === 0) return null
+  return (
+    <>
+      <h3>{`${title} (${items.length})`}</h3>
+      <ul className={styles.list} aria-label={title}>
+        {items.slice(0, maxItems).map(render)}
+        {items.length > maxItems && (
+          <li>{`${items.length - maxItems} more. Use the filter to find them.`}</li>
+        )}
+      </ul>
+    </>
+  )
+}
+
+function PathItem({
+  context,
+  path: { subject, steps },
+}: {
+  readonly context: ContextId
+  readonly path: EscalationPath
+}): ReactNode {
+  return (
+    <li>
+      <a href={addressOf.access(context, { tab: 'permissions', subject: subjectId(subject) })}>
+        {visibleText(rbacLabel(subject))}
+      </a>
+      {steps.length > 0 && (
+        <ol className={styles.steps}>
+          {steps.map((step, index) => (
+            <li key={subjectKey(step.from)}>
+              {visibleText(stepText(step, index === steps.length - 1))}
+              {[...Map.groupBy(step.permissions, ({ grant }) => rbacLabel(grant.binding))].map(
+                ([key, permissions]) => (
+                  <div key={key} className={styles.note}>
+                    {visibleText(
+                      permissions
+                        .map(({ request }) => `${request.verb} ${resourceText({ ...request, group: '' })}`)
+                        .join(', '),
+                    )}{' '}
+                    through{' '}
+                    {permissions[0] && <RbacLink context={context} target={permissions[0].grant.binding} />}
+                  </div>
+                ),
+              )}
+            </li>
+          ))}
+        </ol>
+      )}
+    </li>
+  )
+}
+
+function stepText({ rule, summary, to, isAssumed }: EscalationStep, isLast: boolean): string {
+  const target =
+    to === null
+      ? ''
+      : `${rule === 'bind' || rule === 'escalate' ? ', and so act as' : ''} ${rbacLabel(to)}${isLast ? ', a cluster administrator' : ''}`
+  return `Can ${summary}${target}.${isAssumed ? ' This assumes a Pod or token Secret that could not be listed.' : ''}`
+}

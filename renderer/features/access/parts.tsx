@@ -1,0 +1,79 @@
+import type { ReactNode } from 'react'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import type { AccessPlace } from '#renderer/routing/index.ts'
+import type { Column } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import type { Grant, RbacRef } from '#shared/rbac/model.ts'
+import type { RoleRule } from '#shared/rbac/roleRule.ts'
+
+export interface TabProps<Answer> {
+  readonly context: ContextId
+  readonly place: AccessPlace
+  readonly change: (changes: Partial<AccessPlace>) => void
+  readonly answer: Answer
+  /** True if something that the answer depends on is unreadable, stale or malformed. */
+  readonly isIncomplete: boolean
+}
+
+export const readVerbs = 'get,list,watch'
+
+export const column = (name: string, type: Column['type'] = 'string'): Column => ({
+  name,
+  description: '',
+  type,
+  priority: 0,
+})
+
+export function objectRefOf({ kind, namespace, name }: RbacRef): ObjectRef {
+  return {
+    resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}s` },
+    namespace,
+    name,
+  }
+}
+
+export function RbacLink({
+  context,
+  target,
+}: {
+  readonly context: ContextId
+  readonly target: RbacRef
+}): ReactNode {
+  return (
+    <>
+      {target.kind} <ObjectLink context={context} target={objectRefOf(target)} />
+    </>
+  )
+}
+
+export function GrantLinks({
+  context,
+  grant,
+}: {
+  readonly context: ContextId
+  readonly grant: Grant
+}): ReactNode {
+  return (
+    <>
+      <RbacLink context={context} target={grant.binding} /> →{' '}
+      <RbacLink context={context} target={grant.role} />
+      {grant.aggregatedFrom !== '' && ` (aggregated from ${grant.aggregatedFrom})`}
+    </>
+  )
+}
+
+/** The resources or URLs of a rule. */
+export function ruleTargets({ apiGroups, resources, resourceNames, nonResourceURLs }: RoleRule): string {
+  const isObvious =
+    apiGroups.includes('*') || (!resources.includes('*') && apiGroups.every(group => group === ''))
+  const groups = isObvious ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
+  const names = resourceNames.length === 0 ? '' : ` named ${resourceNames.join(', ')}`
+  return (
+    [...(resources.includes('*') ? ['all resources'] : resources), ...nonResourceURLs].join(', ') +
+    groups +
+    names
+  )
+}
+
+export const ruleVerbs = ({ verbs }: RoleRule): string =>
+  verbs.includes('*') ? 'all verbs' : verbs.join(', ')

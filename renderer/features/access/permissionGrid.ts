@@ -1,0 +1,78 @@
+import type { MatrixHeader } from '#renderer/components/matrix/Matrix.tsx'
+import type { PermissionsAnswer } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import { ruleCovers } from '#shared/rbac/heldRules.ts'
+import { type Permission, permissionsOf, type ScopedRule } from '#shared/rbac/permissions.ts'
+import { apiVerbs, scopeOf } from '#shared/rbac/scope.ts'
+import { resourceText } from '#shared/rbac/subjects.ts'
+
+export interface PermissionRow extends MatrixHeader {
+  readonly target: Omit<Permission, 'verb' | 'grants'>
+  readonly info: ResourceInfo | undefined
+}
+
+/** A RoleBinding has no effect on most requests for cluster-scoped resources. */
+function needsClusterBinding(
+  { target, info }: Pick<PermissionRow, 'target' | 'info'>,
+  verb: string,
+): boolean {
+  const [resource = '', subresource = ''] = target.resource.split('/')
+  return scopeOf({ verb, group: target.group, resource, subresource }, info) === 'cluster'
+}
+
+/** The rows and verbs that any of the answers has. */
+export function permissionGrid(
+  answers: readonly PermissionsAnswer[],
+  resources: readonly ResourceInfo[],
+): { readonly rows: readonly PermissionRow[]; readonly verbs: readonly string[] } {
+  const served = new Map(resources.map(each => [resourceText(each), each]))
+  const infoOf = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
+    served.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
+  // On a Namespace, all verbs include `get`. On a ClusterRole, they include `bind`.
+  const isEffective = (target: Permission): boolean =>
+    target.namespace === '' ||
+    (target.verb === '*' && ['namespaces', 'clusterroles'].includes(target.resource)) ||
+    !needsClusterBinding({ target, info: infoOf(target) }, target.verb)
+  const permissions = answers.flatMap(({ rules }) => permissionsOf(rules)).filter(isEffective)
+  const rows = new Map<string, PermissionRow>()
+  for (const { verb: _verb, grants: _grants, ...target } of permissions) {
+    const { namespace, name, path } = target
+    const text = resourceText(target)
+    const all = target.group === '*' ? 'All resources' : `All resources in ${target.group || 'core'}`
+    const title =
+      (target.resource === '*' ? all : path === '*' ? 'All URLs' : text) + (name === '' ? '' : ` "${name}"`)
+    // Namespaces first, then cluster-wide resources, then URLs.
+    const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, text, name].join('\n')
+    rows.set(id, {
+      id,
+      title,
+      info: infoOf(target),
+      detail: path === '' ? namespace || 'cluster-wide' : 'URL',
+      target,
+    })
+  }
+  return {
+    rows: [...rows.values()].sort((a, b) => (a.id < b.id ? -1 : 1)),
+    verbs: [...new Set([...apiVerbs, ...permissions.map(({ verb }) => verb).sort()])],
+  }
+}
+
+/** The rules that allow a verb on a row, including wildcards and cluster-wide rules. */
+export function allowingRules(
+  { rules }: PermissionsAnswer,
+  row: PermissionRow,
+  verb: string,
+): readonly ScopedRule[] {
+  const { namespace, group, resource, name, path } = row.target
+  const scope = needsClusterBinding(row, verb) ? '' : namespace
+  const part = {
+    verbs: [verb],
+    apiGroups: path === '' ? [group] : [],
+    resources: path === '' ? [resource] : [],
+    resourceNames: name === '' ? [] : [name],
+    nonResourceURLs: path === '' ? [] : [path],
+  }
+  return rules.filter(
+    each => (each.namespace === '' || each.namespace === scope) && ruleCovers(each.rule, part),
+  )
+}

@@ -1,0 +1,127 @@
+import type { ReactNode } from 'react'
+import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
+import type { AuditView, ViolationScope } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { engineGaps } from '#shared/policy/audit/files.ts'
+import { omittedWords } from '#shared/policy/audit/omitted.ts'
+import { gapLines } from '../gaps.ts'
+import styles from './Audit.module.css'
+import { allTotals, draftText, partialText, progressText } from './groups.ts'
+import type { AuditRun } from './runs.ts'
+import { Violations } from './Violations.tsx'
+
+export interface AuditResultProps {
+  readonly scope: ViolationScope
+  readonly run: AuditRun | null
+  /** The selected options differ from those of the run. */
+  readonly isOther: boolean
+}
+
+/** The progress of the audit, if there is one, and the violations from all sources. */
+export function AuditResult({ scope, run, isOther }: AuditResultProps): ReactNode {
+  const { view = null, error = null } = run ?? {}
+  const isDraft = run?.request.draft !== undefined
+  if (view?.state === 'invalid' && isDraft)
+    return (
+      <EmptyState
+        meaning="warning"
+        title="Invalid draft"
+        detail={`${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`}
+      />
+    )
+  if (run !== null && view === null && isDraft && error === null) return <EmptyState title="Starting…" />
+  return (
+    <section className={styles.result} aria-label="Result">
+      {run !== null && view !== null && (
+        <Progress view={view} isDraft={isDraft} isEnded={error !== null} endedAt={run.endedAt} />
+      )}
+      {isOther && (
+        <Banner meaning="unknown">
+          The audit options have changed. Run the audit again to update these results.
+        </Banner>
+      )}
+      {error !== null && (
+        <Banner meaning="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
+      )}
+      {view !== null && <AuditNotices view={view} />}
+      <Violations
+        scope={view === null ? scope : { ...scope, run: view.run }}
+        audit={error === null ? view : null}
+        isDraft={isDraft}
+      />
+    </section>
+  )
+}
+
+function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
+  const ofEngines = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
+  const gaps = gapLines([...view.gaps, ...ofEngines])
+  const shown = gaps.length > maxGaps ? [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more`] : gaps
+  const omitted = omittedWords(allTotals(view))
+  return (
+    <>
+      {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
+      {view.state === 'cancelled' && (
+        <Banner meaning="unknown">
+          {`The audit was canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
+        </Banner>
+      )}
+      {gaps.length > 0 && (
+        <Banner meaning="unknown">
+          The results are incomplete. Could not check: {visibleText(shown.join(' · '))}
+        </Banner>
+      )}
+      {omitted.length > 0 && <Banner meaning="unknown">{omitted.join(' ')}</Banner>}
+    </>
+  )
+}
+
+const maxGaps = 6
+
+const stateWords = {
+  reading: 'Loading policies and counting objects…',
+  running: 'Running',
+  done: 'Done',
+  cancelled: 'Canceled',
+  failed: 'Failed',
+  invalid: '',
+} as const
+
+const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
+
+interface ProgressProps {
+  readonly view: AuditView
+  readonly isDraft: boolean
+  readonly isEnded: boolean
+  readonly endedAt: number | null
+}
+
+function Progress({ view, isDraft, isEnded, endedAt }: ProgressProps) {
+  const totals = allTotals(view)
+  const isComplete = view.gaps.length + engineGaps(view.engines).length === 0 && totals.findings > 0
+  const isMoving = !isEnded && (view.state === 'reading' || view.state === 'running')
+  return (
+    <div className={styles.progress}>
+      <span className={styles.state} role="status">
+        {stateWords[view.state]}
+      </span>
+      {isMoving && (
+        <progress
+          className={styles.bar}
+          aria-label="Objects evaluated"
+          max={Math.max(1, view.wanted)}
+          {...(view.state === 'running' ? { value: view.done } : {})}
+        />
+      )}
+      {view.state !== 'reading' && (
+        <span className={styles.figures}>
+          {progressText(view)}
+          {endedAt !== null && ` · finished at ${clock.format(endedAt)}`}
+        </span>
+      )}
+      {view.state === 'done' && isDraft && isComplete && !totals.byChange.new && !totals.byChange.gone && (
+        <span>{draftText(totals)}</span>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,65 @@
+import { useState } from 'react'
+import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+
+const formats = [
+  { id: 'csv', title: 'CSV', what: 'one row per listed violation' },
+  { id: 'json', title: 'JSON', what: 'the audit, for scripts' },
+  { id: 'sarif', title: 'SARIF', what: 'the audit, for code scanning' },
+] as const
+type Format = (typeof formats)[number]
+
+export interface SaveMenuProps {
+  /** The ID of the open table. */
+  readonly table: string
+  readonly run: string | undefined
+}
+
+/** Saves the filtered table as CSV, or the whole audit as JSON or SARIF. */
+export function SaveMenu({ table, run }: SaveMenuProps) {
+  const [saving, setSaving] = useState<Format | null>(null)
+  return (
+    <>
+      <Menu
+        label="Save results"
+        trigger={
+          <Button>
+            Save
+            <Icon name="chevronDown" />
+          </Button>
+        }
+        entries={[
+          ...formats
+            .filter(({ id }) => id === 'csv' || run !== undefined)
+            .map(format => ({
+              id: format.id,
+              label: `${format.title}: ${format.what}…`,
+              run: () => setSaving(format),
+            })),
+          { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(table) },
+        ]}
+      />
+      {saving !== null && (
+        <SaveInFolder
+          title={`Save results as ${saving.title}`}
+          {...savingInFolder(folder =>
+            saving.id === 'csv' || run === undefined
+              ? engine.call('violations.save', { id: table, folder })
+              : engine.call('admission.saveAudit', { run, format: saving.id, folder }),
+          )}
+          onClose={() => setSaving(null)}
+        />
+      )}
+    </>
+  )
+}
+
+async function copy(id: string): Promise<void> {
+  try {
+    const text = await engine.call('violations.export', { id })
+    await copyText(text, 'the results')
+  } catch (error) {
+    announceError(error)
+  }
+}

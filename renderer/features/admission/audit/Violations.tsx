@@ -1,0 +1,211 @@
+import { type ReactNode, useState } from 'react'
+import { effectLooks } from '#renderer/components/problems/ViolationLine.tsx'
+import { Banner, Button, EmptyState, Icon, Select } from '#renderer/components/ui/index.ts'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '#shared/ipc/index.ts'
+import { capText } from '#shared/policy/audit/labels.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Audit.module.css'
+import { allTotals, changes, changeWords, draftText, effects } from './groups.ts'
+import { SaveMenu } from './SaveMenu.tsx'
+import { firstSort, ViolationTable } from './ViolationTable.tsx'
+
+interface ViolationsProps {
+  readonly scope: ViolationScope
+  readonly audit: AuditView | null
+  readonly isDraft: boolean
+}
+
+const firstQuery: ViolationQuery = { start: 0, count: 120 }
+const groupings = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
+
+/** The results of the audit, PolicyReports and constraint status in one table. */
+export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
+  const [query, setQuery] = useState(firstQuery)
+  const isGrouped = query.groupBy !== undefined && query.group === undefined
+  const sort = query.sort ?? (isGrouped ? undefined : firstSort(isDraft))
+  const {
+    value: view,
+    params,
+    error,
+  } = useStream('violations.view', { ...scope, query: { ...query, sort } }, { updateWith: 'query' })
+  const change = (part: Partial<ViolationQuery>): void =>
+    setQuery(last => ({ ...last, ...('start' in part ? {} : firstQuery), ...part }))
+  if (error !== null)
+    return <EmptyState meaning="bad" title="Could not load violations" detail={error.message} />
+  if (view === null || params === null) return <EmptyState title="Loading…" />
+  // A new filter or order starts at the top.
+  const tableKey = JSON.stringify({ ...params.query, start: 0, count: 0, sort: null })
+  return (
+    <>
+      <SourceNotices view={view} />
+      {audit?.state === 'done' && Boolean(view.byChange.new || view.byChange.gone) && (
+        <p className={styles.progress}>{draftText(view)}</p>
+      )}
+      {view.total === 0 ? (
+        <NoResults view={view} audit={audit} isDraft={isDraft} />
+      ) : (
+        <div className={viewStyles.toolbar}>
+          <Filters view={view} query={query} onChange={change} />
+          <span className={viewStyles.gap} />
+          {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
+          <SaveMenu
+            table={view.id}
+            run={audit === null || audit.state === 'invalid' ? undefined : audit.run}
+          />
+        </div>
+      )}
+      {view.total > 0 && view.matching === 0 && (
+        <EmptyState
+          title="No results match the filter"
+          actions={<Button onPress={() => setQuery(firstQuery)}>Show all</Button>}
+        />
+      )}
+      {view.matching > 0 && (
+        <ViolationTable
+          key={tableKey}
+          {...{ view, isDraft }}
+          context={scope.context}
+          query={params.query}
+          onChange={part =>
+            change(
+              'sort' in part && !('group' in part)
+                ? { ...part, start: query.start, count: query.count }
+                : part,
+            )
+          }
+        />
+      )}
+    </>
+  )
+}
+
+function SourceNotices({ view: { gaps, caps, run } }: { readonly view: ViolationsView }): ReactNode {
+  const [first, ...others] = caps
+  const cap = [
+    first && capText(first),
+    others.length > 0 && `Results are also incomplete for ${counted(others.length, 'more constraint')}.`,
+    run === null && 'Run an audit to list all of them.',
+  ]
+  const more = gaps.length > 3 ? [`${counted(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
+  return (
+    <>
+      {gaps.length > 0 && <Banner meaning="unknown">{[...gaps.slice(0, 3), ...more].join(' ')}</Banner>}
+      {first !== undefined && <Banner meaning="unknown">{cap.filter(Boolean).join(' ')}</Banner>}
+    </>
+  )
+}
+
+interface FiltersProps {
+  readonly view: ViolationsView
+  readonly query: ViolationQuery
+  readonly onChange: (part: Partial<ViolationQuery>) => void
+}
+
+function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps): ReactNode {
+  const chips = [
+    ...changes.map(id => ({
+      field: 'change' as const,
+      id,
+      count: byChange[id],
+      word: changeWords[id],
+      meaning: ({ new: 'warning', gone: 'good', same: undefined } as const)[id],
+    })),
+    ...effects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectLooks[id] })),
+  ]
+  return (
+    <>
+      <FilterText
+        label="Filter violations"
+        value={query.text ?? ''}
+        onChange={text => onChange({ text: text.slice(0, 1000) })}
+      />
+      <Select
+        label="Group by"
+        options={groupings}
+        value={query.groupBy ?? (query.isUnfolded ? 'nothing' : 'owner')}
+        onChange={id =>
+          onChange({
+            groupBy: id === 'policy' || id === 'namespace' ? id : undefined,
+            isUnfolded: id === 'nothing',
+            group: undefined,
+            sort: undefined,
+          })
+        }
+      />
+      {query.group !== undefined && (
+        <Button
+          label={`Leave group ${query.group}`}
+          onPress={() => onChange({ group: undefined, sort: undefined })}
+        >
+          {query.group}
+          <Icon name="close" />
+        </Button>
+      )}
+      {chips.map(({ field, id, count = 0, word, meaning }) =>
+        count === 0 && query[field] !== id ? null : (
+          <ToggleChip
+            key={id}
+            meaning={meaning}
+            isPressed={query[field] === id}
+            onPress={() => onChange({ [field]: query[field] === id ? undefined : id })}
+          >
+            {`${count.toLocaleString('en-US')} ${word}`}
+          </ToggleChip>
+        ),
+      )}
+    </>
+  )
+}
+
+function NoResults({
+  view,
+  audit,
+  isDraft,
+}: Pick<ViolationsProps, 'audit' | 'isDraft'> & { readonly view: ViolationsView }): ReactNode {
+  if (view.isLoading) return <EmptyState title="Loading reports…" />
+  if (audit === null)
+    return (
+      <EmptyState
+        title={
+          view.hasReports && view.gaps.length === 0
+            ? 'No violations are reported'
+            : 'Find existing objects that violate policies'
+        }
+        detail="An audit evaluates each object locally, as if it were submitted again. Nothing is changed in the cluster."
+      />
+    )
+  if (view.run !== audit.run) return null
+  if (audit.state === 'cancelled')
+    return <EmptyState title="No violations found before the audit was canceled" />
+  if (audit.state !== 'done') return null
+  const totals = allTotals(audit)
+  if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
+  const policies = audit.policies + (audit.engines?.policies ?? 0)
+  const isComplete =
+    audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
+  const outcome = isDraft ? draftText(totals) : 'No violations found.'
+  if (policies === 0)
+    return isComplete ? (
+      <EmptyState
+        title="No bound policies"
+        detail="Select “Test a draft” to see what a new policy would do."
+      />
+    ) : (
+      <EmptyState
+        meaning="unknown"
+        title="Could not load policies"
+        detail="Policies may still be enforced in this cluster."
+      />
+    )
+  return (
+    <EmptyState
+      meaning={isComplete ? 'good' : 'unknown'}
+      title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
+      detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(audit.done, 'object')} (${counted(totals.evaluations, 'evaluation')}).`}
+    />
+  )
+}

@@ -1,0 +1,59 @@
+import type { ReactNode } from 'react'
+import { type Mark, MarkLabel } from '#renderer/components/matrix/Matrix.tsx'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { Coverage } from '#shared/policy/catalog/coverage.ts'
+import type { CoverageState } from '#shared/policy/catalog/types.ts'
+import styles from './Coverage.module.css'
+
+export const stateLabels: Readonly<Record<CoverageState, string>> = {
+  failing: 'Failing',
+  enforced: 'Enforced',
+  unknown: 'Unknown',
+  warned: 'Warn only',
+  audited: 'Audit only',
+  mutated: 'Mutates',
+  called: 'Called',
+  exempt: 'Exempt',
+  inactive: 'Not applicable',
+}
+
+export const stateMarks: Readonly<Record<CoverageState, Mark>> = {
+  failing: 'failure',
+  enforced: 'dot',
+  unknown: 'diamond',
+  warned: 'triangle',
+  audited: 'square',
+  mutated: 'plus',
+  called: 'arrow',
+  exempt: 'ring',
+  inactive: 'dash',
+}
+
+export function StateLabel({ state }: { readonly state: CoverageState }): ReactNode {
+  return <MarkLabel mark={stateMarks[state]} label={stateLabels[state]} />
+}
+
+interface ReasonsProps {
+  readonly context: ContextId
+  /** A single binding with the policy's name is not named again. */
+  readonly policy: string
+  readonly results: Coverage['results']
+}
+
+/** One line for each binding. */
+export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
+  return results.map(({ binding, state, reason }) => (
+    <div key={binding?.id ?? ''} className={styles.reason}>
+      {binding && (results.length > 1 || binding.name !== policy) && (
+        <>
+          {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : visibleText(binding.name)}
+          {results.length > 1 ? ` (${stateLabels[state]}): ` : ': '}
+        </>
+      )}
+      {visibleText(
+        [reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.limits ?? []))].join(' '),
+      )}
+    </div>
+  ))
+}

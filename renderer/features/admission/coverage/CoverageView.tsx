@@ -1,0 +1,157 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
+import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { default as view } from '#renderer/components/view/View.module.css'
+import { formatAddress, navigate } from '#renderer/routing/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { coverageStates } from '#shared/policy/catalog/coverage.ts'
+import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
+import { namespaceRef } from '../namespaceRef.ts'
+import styles from './Coverage.module.css'
+import { CoverageList } from './CoverageList.tsx'
+import { Reasons, StateLabel, stateLabels, stateMarks } from './CoverageResult.tsx'
+import type { CoverageRow } from './coverageRows.ts'
+import { useCoverage } from './useCoverage.ts'
+
+interface CoverageViewProps {
+  readonly context: ContextId
+  /** Empty shows the matrix of all namespaces. */
+  readonly namespace: string
+}
+
+const legend = coverageStates.map(state => ({ mark: stateMarks[state], label: stateLabels[state] }))
+
+/** Which policies and webhooks apply in which namespace. */
+export function CoverageView({ context, namespace }: CoverageViewProps): ReactNode {
+  const { rows: all, namespaces, sources, error } = useCoverage(context)
+  const [text, setText] = useState('')
+  const [engine, setEngine] = useState('')
+  const rows = useMemo(() => filterRows(all ?? [], text, engine), [all, text, engine])
+  const chosen = useMemo(
+    () => namespaces?.find(({ name }) => name === namespace) ?? { name: namespace, labels: null },
+    [namespaces, namespace],
+  )
+  if (all === null) return <Pending what="coverage" error={error} />
+  const show = (name: string): void => navigate(formatAddress({ view: 'coverage', context, namespace: name }))
+  const reset = (): void => {
+    setText('')
+    setEngine('')
+  }
+  return (
+    <div className={view.view}>
+      <SourceBanners context={context} sources={sources} error={error} />
+      <div className={view.toolbar}>
+        <FilterText label="Filter coverage" value={text} onChange={setText} />
+        <ChoiceFilter
+          label="Engine:"
+          choices={all.map(row => row.engine)}
+          value={engine}
+          onChange={setEngine}
+        />
+        <ChoiceFilter
+          label="Namespace:"
+          choices={namespaces?.map(({ name }) => name) ?? []}
+          allowsOthers={namespaces === null}
+          value={namespace}
+          onChange={show}
+        />
+        {namespace !== '' && <Button onPress={() => show('')}>Show matrix</Button>}
+      </div>
+      {rows.length === 0 ? (
+        <EmptyState
+          title="No policies or webhooks match the filter"
+          actions={<Button onPress={reset}>Show all</Button>}
+        />
+      ) : namespace !== '' ? (
+        <div className={styles.page}>
+          {namespaces !== null && chosen.labels === null && (
+            <p className={styles.note}>
+              {visibleText(`Namespace ${namespace} was not found, so its labels are unknown.`)}
+            </p>
+          )}
+          <CoverageList key={namespace} context={context} rows={rows} namespace={chosen} />
+        </div>
+      ) : namespaces?.length ? (
+        <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={show} />
+      ) : (
+        <EmptyState
+          meaning="unknown"
+          title="Namespaces are not available"
+          detail="Type a name under Namespace to see the policies and webhooks that may apply to it."
+        />
+      )}
+    </div>
+  )
+}
+
+function filterRows(rows: readonly CoverageRow[], text: string, engine: string): readonly CoverageRow[] {
+  const words = text.toLowerCase().split(/\s+/)
+  return rows.filter(row => {
+    const terms = `${row.name} ${row.engine} ${row.resources}`.toLowerCase()
+    return (engine === '' || row.engine === engine) && words.every(word => terms.includes(word))
+  })
+}
+
+interface MatrixPaneProps {
+  readonly context: ContextId
+  readonly rows: readonly CoverageRow[]
+  readonly namespaces: readonly CatalogNamespace[]
+  readonly onOpenNamespace: (name: string) => void
+}
+
+function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPaneProps): ReactNode {
+  const [chosen, setChosen] = useState({ id: '', name: '' })
+  const active = {
+    row: Math.max(
+      0,
+      rows.findIndex(({ id }) => id === chosen.id),
+    ),
+    column: Math.max(
+      0,
+      namespaces.findIndex(({ name }) => name === chosen.name),
+    ),
+  }
+  const [row, namespace] = [rows[active.row], namespaces[active.column]]
+  if (row === undefined || namespace === undefined) return null
+  const openColumn = (column: number): void => onOpenNamespace(namespaces[column]?.name ?? '')
+  const { state, results } = row.coverageIn(namespace)
+  return (
+    <>
+      <Matrix
+        label="Coverage"
+        corner="Policy or webhook"
+        rows={rows.map(({ id, name, engine }) => ({ id, title: name, detail: engine }))}
+        columns={namespaces.map(({ name }) => ({ id: name, title: name }))}
+        cellAt={cell => {
+          const found = (rows[cell.row] ?? row).coverageIn(namespaces[cell.column] ?? namespace)
+          return {
+            mark: stateMarks[found.state],
+            label: stateLabels[found.state],
+            detail: found.results[0]?.reason ?? '',
+          }
+        }}
+        active={active}
+        onOpen={({ column }) => openColumn(column)}
+        onOpenColumn={openColumn}
+        onOpenRow={index => navigate(rows[index]?.href ?? '')}
+        onActive={cell =>
+          setChosen({ id: rows[cell.row]?.id ?? '', name: namespaces[cell.column]?.name ?? '' })
+        }
+      />
+      <MatrixFooter isTall legend={legend}>
+        <div>
+          <StateLabel state={state} /> <a href={row.href}>{visibleText(row.name)}</a> in{' '}
+          <ObjectLink context={context} target={namespaceRef(namespace.name)} />{' '}
+          <span className={styles.note}>{visibleText(row.resources && `· ${row.resources}`)}</span>
+        </div>
+        <Reasons policy={row.name} context={context} results={results} />
+      </MatrixFooter>
+    </>
+  )
+}

@@ -1,0 +1,43 @@
+import { type ReactNode, useMemo } from 'react'
+import { Section } from '#renderer/components/ui/index.ts'
+import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { formatAddress } from '#renderer/routing/index.ts'
+import { notInDump } from '#shared/errors/index.ts'
+import { type ContextId, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { catalogNamespace } from '#shared/policy/catalog/catalog.ts'
+import styles from './Coverage.module.css'
+import { CoverageList } from './CoverageList.tsx'
+import { useCoverage } from './useCoverage.ts'
+
+interface NamespaceCoverageProps {
+  readonly context: ContextId
+  readonly object: KubeObject
+}
+
+/** The section of a Namespace's page. It uses that object's labels, so it needs no permission to list namespaces. */
+export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): ReactNode {
+  const { rows, sources, error } = useCoverage(context)
+  const namespace = useMemo(() => {
+    const { name, labels } = catalogNamespace(object)
+    return { name, labels: textAt(object, 'status', 'phase') === notInDump ? null : labels }
+  }, [object])
+  const link = (
+    <a href={formatAddress({ view: 'coverage', context, namespace: namespace.name })}>Open in Coverage</a>
+  )
+  return (
+    <Section title="Policies and webhooks" actions={link}>
+      {rows === null ? (
+        <p className={styles.note}>{error?.message ?? 'Loading policies…'}</p>
+      ) : (
+        <>
+          <SourceBanners
+            context={context}
+            sources={sources.filter(({ kind }) => kind !== 'Namespace')}
+            error={error}
+          />
+          <CoverageList key={namespace.name} {...{ context, rows, namespace }} limit={10} />
+        </>
+      )}
+    </Section>
+  )
+}

@@ -1,0 +1,48 @@
+import { Chip, MeaningMark, Panel, Section } from '#renderer/components/ui/index.ts'
+import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './ProblemList.module.css'
+
+/** The Problems card, worst first. Hidden when there are none. */
+export function ProblemList({ problems }: { readonly problems: readonly EntryFinding[] }) {
+  if (problems.length === 0) return null
+  return (
+    <Section title="Problems" aside={problems.length}>
+      <ul className={styles.list}>
+        {problems.map(problem => (
+          <li key={problem.label}>
+            <Panel meaning={meaningOfFinding(problem)}>
+              <p className={styles.title}>
+                <MeaningMark meaning={meaningOfFinding(problem)} />
+                {visibleText(problem.title)}
+              </p>
+              <p className={styles.detail}>{visibleText(problem.detail)}</p>
+            </Panel>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}
+
+/** The same as chips, one or two words each. */
+export function ProblemChips({
+  problems,
+  most,
+}: {
+  readonly problems: readonly EntryFinding[]
+  readonly most: number
+}) {
+  return (
+    <>
+      {problems.slice(0, most).map(problem => (
+        <Chip key={problem.label} meaning={meaningOfFinding(problem)} title={problem.detail}>
+          {problem.label}
+        </Chip>
+      ))}
+      {problems.length > most && (
+        <Chip title="See all problems in the details">+{problems.length - most}</Chip>
+      )}
+    </>
+  )
+}

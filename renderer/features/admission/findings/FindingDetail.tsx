@@ -1,0 +1,118 @@
+import { Button, Chip, copyText, Section, Select } from '#renderer/components/ui/index.ts'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { checkTexts } from '#shared/admission/findings/texts/index.ts'
+import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { CodeText } from '../detail/CodeText.tsx'
+import styles from './Findings.module.css'
+import { FixLines } from './FixLines.tsx'
+import { meaningOf, severityWords, subjectOf } from './shown.ts'
+
+export interface FindingDetailProps {
+  readonly context: ContextId
+  readonly row: FindingRow
+  /** The key of the member to show. */
+  readonly chosen: string
+}
+
+/** Everything of one finding: what was seen, of which objects, why it matters and what to do. */
+export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
+  const finding = row.members.find(({ key }) => key === chosen) ?? row
+  const { id, severity, title, evidence, objects, why, fix } = finding
+  const text = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    <article className={styles.detail} aria-label={`Finding: ${title}`} tabIndex={0}>
+      <header className={styles.head}>
+        <Chip meaning={meaningOf(severity)}>{severityWords[severity].toLowerCase()}</Chip>
+        <h2 className={styles.title}>{visibleText(title)}</h2>
+      </header>
+      {row.members.length > 1 && (
+        <Select
+          label={`Finding ${row.members.findIndex(({ key }) => key === finding.key) + 1} of ${row.members.length}:`}
+          options={row.members.map(each => ({
+            id: each.key,
+            label: visibleText(subjectOf(each)),
+            detail: each.objects[0]?.field ?? '',
+          }))}
+          value={finding.key}
+          onChange={key => navigate(addressOf.findings(context, key), { replace: true })}
+        />
+      )}
+      <Section title="Evidence">
+        <ul className={styles.sentences}>
+          {evidence.map(sentence => (
+            <li key={sentence}>
+              <CodeText>{sentence}</CodeText>
+            </li>
+          ))}
+        </ul>
+      </Section>
+      <Section title="Objects" aside={objects.length > 1 ? objects.length : undefined}>
+        <ul className={styles.objects}>
+          {objects.map(object => (
+            <ObjectLine
+              key={`${object.kind} ${object.ref.namespace}/${object.ref.name} ${object.field}`}
+              context={context}
+              object={object}
+            />
+          ))}
+        </ul>
+      </Section>
+      <Section title="Why it matters">
+        <p className={styles.sentence}>
+          <CodeText>{why}</CodeText>
+        </p>
+      </Section>
+      <Section title="How to fix">
+        <p className={styles.sentence}>
+          <CodeText>{fix.words}</CodeText>
+        </p>
+        {fix.diff !== undefined && <FixLines key={finding.key} context={context} diff={fix.diff} />}
+      </Section>
+      <Section
+        title="About this check"
+        actions={
+          <Button look="quiet" onPress={() => void copyText(id, 'the check ID')}>
+            Copy ID
+          </Button>
+        }
+      >
+        <p className={styles.sentence}>
+          <code className={styles.mono}>{id}</code>
+          {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
+        </p>
+      </Section>
+    </article>
+  )
+}
+
+const policyKinds = new Set(['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'])
+
+function ObjectLine({
+  context,
+  object: { kind, ref, field },
+}: {
+  readonly context: ContextId
+  readonly object: FindingObject
+}) {
+  return (
+    <li className={styles.objectLine}>
+      <span className={styles.quiet}>{visibleText(kind)}</span>
+      <ObjectLink context={context} target={ref} />
+      {field !== undefined && <code className={styles.field}>{visibleText(field)}</code>}
+      {policyKinds.has(kind) && (
+        <a
+          className={styles.aside}
+          href={addressOf.scratchpad(context, {
+            type: 'policy',
+            from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,
+          })}
+        >
+          Open in Playground
+        </a>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,129 @@
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
+import { stepTo } from '#renderer/components/matrix/rowKeys.ts'
+import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { Chip, MeaningMark } from '#renderer/components/ui/index.ts'
+import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Findings.module.css'
+import { meaningOf, severityMeanings, severityWords, subjectOf } from './shown.ts'
+
+export interface FindingListProps {
+  readonly findings: readonly FindingRow[]
+  readonly selected: string
+  readonly onSelect: (key: string) => void
+  /** What was not looked at, below. */
+  readonly notes: readonly string[]
+  /** Below the notes. */
+  readonly action: ReactNode
+}
+
+/** Findings by severity, the worst first. Arrow keys and `j` `k` `g` `G` walk through them. */
+export function FindingList({ findings, selected, onSelect, notes, action }: FindingListProps) {
+  const list = useRef<HTMLDivElement>(null)
+  const hasMoved = useRef(false)
+  useEffect(() => {
+    const option = list.current?.querySelector<HTMLElement>(`[data-finding="${CSS.escape(selected)}"]`)
+    if (hasMoved.current) option?.focus({ preventScroll: true })
+    hasMoved.current = false
+    option?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
+    const at = findings.findIndex(({ key }) => key === selected)
+    const next = findings[stepTo(command, at, findings.length) ?? -1]
+    if (next === undefined) return
+    event.preventDefault()
+    event.stopPropagation()
+    hasMoved.current = true
+    onSelect(next.key)
+  }
+  return (
+    <div className={styles.list}>
+      <div
+        ref={list}
+        className={styles.options}
+        role="listbox"
+        aria-label="Findings"
+        onKeyDown={onKeyDown}
+        tabIndex={-1}
+      >
+        {[...Map.groupBy(findings, ({ severity }) => severity)].map(([severity, own]) => (
+          // biome-ignore lint/a11y/useSemanticElements: a group of options, no set of fields
+          <div
+            key={severity}
+            role="group"
+            aria-label={`${severityWords[severity]}: ${severityMeanings[severity]}`}
+          >
+            <div className={styles.groupHead} role="presentation">
+              <SeverityMark severity={severity} />
+              <span className={styles.groupTitle}>{severityWords[severity]}</span>
+              <span className={styles.groupCount}>{own.flatMap(({ members }) => members).length}</span>
+              <span className={styles.groupMeaning}>{severityMeanings[severity]}</span>
+            </div>
+            {own.map(finding => (
+              <Row
+                key={finding.key}
+                finding={finding}
+                isSelected={finding.key === selected}
+                onSelect={onSelect}
+              />
+            ))}
+          </div>
+        ))}
+      </div>
+      {notes.length > 0 && (
+        <ul className={styles.notes} aria-label="Not checked">
+          {notes.map(note => (
+            <li key={note}>{visibleText(note)}</li>
+          ))}
+        </ul>
+      )}
+      <div className={styles.listAction}>{action}</div>
+    </div>
+  )
+}
+
+function SeverityMark({ severity }: { readonly severity: Finding['severity'] }) {
+  const meaning = meaningOf(severity)
+  return meaning === undefined ? null : <MeaningMark meaning={meaning} />
+}
+
+interface RowProps {
+  readonly finding: FindingRow
+  readonly isSelected: boolean
+  readonly onSelect: (key: string) => void
+}
+
+function Row({ finding, isSelected, onSelect }: RowProps) {
+  const { key, title, objects, members } = finding
+  const [first, ...others] = objects
+  const names = [...new Set(members.map(subjectOf))]
+  const name = names.length > 2 ? `${names[0]} and ${names.length - 1} more` : names.join(', ')
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the list takes the keys
+    <div
+      role="option"
+      aria-selected={isSelected}
+      data-finding={key}
+      tabIndex={isSelected ? 0 : -1}
+      {...(isSelected ? takesRowKeys : {})}
+      className={`${styles.row} ${isSelected ? styles.selected : ''}`}
+      onClick={() => onSelect(key)}
+    >
+      <span className={styles.rowTitle}>
+        {visibleText(title)} {members.length > 1 && <Chip>{`${members.length} findings`}</Chip>}
+      </span>
+      <span className={styles.rowObject}>
+        <BreakableName name={name} />
+      </span>
+      {members.length === 1 && (
+        <span className={styles.rowKind}>
+          <span className={styles.rowKindName}>{visibleText(first?.kind ?? '')}</span>
+          {others.length > 0 && <span>{` +${others.length}`}</span>}
+        </span>
+      )}
+    </div>
+  )
+}

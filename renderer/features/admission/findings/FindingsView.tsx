@@ -1,0 +1,217 @@
+import { useMemo, useState } from 'react'
+import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/components/ui/index.ts'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useFindings } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { foldFindings } from '#shared/admission/findings/types.ts'
+import type { FindingsView as Found } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { Engines } from './Engines.tsx'
+import { FindingDetail } from './FindingDetail.tsx'
+import { FindingList } from './FindingList.tsx'
+import styles from './Findings.module.css'
+import { ReadSecrets } from './ReadSecrets.tsx'
+import {
+  countsOf,
+  type FindingFilter,
+  lookedAtInWords,
+  meaningOf,
+  noFilter,
+  progressInWords,
+  severities,
+  severityWords,
+  shownFindings,
+  unreadInWords,
+} from './shown.ts'
+
+export interface FindingsViewProps {
+  readonly context: ContextId
+  /** Key of the one whose detail is shown; empty: the first. */
+  readonly finding: string
+}
+
+type Part = 'findings' | 'engines'
+
+/** What is wrong or risky in how admission is set up, and which policy engines are installed. */
+export function FindingsView({ context, finding }: FindingsViewProps) {
+  const { value, error } = useFindings(context)
+  const [part, setPart] = useState<Part>('findings')
+  if (value === null) {
+    return <Pending what="findings" loadingTitle="Checking admission configuration…" error={error} />
+  }
+  // Each part then says by itself what may not be read.
+  const isNothingKnown = value.webhooks.length + value.policies.length + value.findings.length === 0
+  return (
+    <div className={viewStyles.view}>
+      <SourceBanners
+        context={context}
+        sources={value.sources.filter(
+          ({ state }) => state === 'stale' || (state === 'unreadable' && !isNothingKnown),
+        )}
+        error={error}
+      />
+      <Tabs
+        label="Findings sections"
+        items={[
+          { id: 'findings', title: 'Findings', badge: <Count count={value.findings.length} /> },
+          { id: 'engines', title: 'Engines', badge: <Count count={value.engines.length} /> },
+        ]}
+        selected={part}
+        onSelect={id => setPart(id === 'engines' ? id : 'findings')}
+      >
+        {part === 'findings' && <FindingsPart context={context} view={value} chosen={finding} />}
+        {part === 'engines' && (
+          <Engines
+            context={context}
+            engines={value.engines}
+            isReading={value.loading > 0}
+            unread={unreadInWords(value)}
+          />
+        )}
+      </Tabs>
+    </div>
+  )
+}
+
+function Count({ count }: { readonly count: number }) {
+  return count === 0 ? null : <Chip>{count}</Chip>
+}
+
+interface PartProps {
+  readonly context: ContextId
+  readonly view: Found
+  readonly chosen: string
+}
+
+function FindingsPart({ context, view, chosen }: PartProps) {
+  const [filter, setFilter] = useState(noFilter)
+  const rows = useMemo(() => foldFindings(shownFindings(view, filter)), [view, filter])
+  const selected = rows.find(({ members }) => members.some(({ key }) => key === chosen)) ?? rows[0] ?? null
+  const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
+  if (view.findings.length === 0) return <NoFindings context={context} view={view} />
+  return (
+    <>
+      <Toolbar view={view} filter={filter} onChange={setFilter} />
+      {selected === null ? (
+        <EmptyState
+          title="No findings match the filter"
+          actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
+        />
+      ) : (
+        <SplitPane
+          direction="columns"
+          label="Resize details pane"
+          share={58}
+          isExpandable
+          first={
+            <FindingList
+              findings={rows}
+              selected={selected.key}
+              onSelect={select}
+              notes={notLookedAt(view)}
+              action={<ReadSecrets context={context} view={view} />}
+            />
+          }
+          second={<FindingDetail key={selected.key} context={context} row={selected} chosen={chosen} />}
+        />
+      )}
+    </>
+  )
+}
+
+interface ToolbarProps {
+  readonly view: Found
+  readonly filter: FindingFilter
+  readonly onChange: (filter: FindingFilter) => void
+}
+
+function Toolbar({ view, filter, onChange }: ToolbarProps) {
+  const counts = countsOf(shownFindings(view, { ...filter, severity: null }))
+  return (
+    <div className={viewStyles.toolbar}>
+      <FilterText
+        label="Filter findings"
+        value={filter.text}
+        onChange={text => onChange({ ...filter, text })}
+      />
+      {severities.map(severity => {
+        if (counts[severity] === 0 && filter.severity !== severity) return null
+        const isPressed = filter.severity === severity
+        return (
+          <ToggleChip
+            key={severity}
+            meaning={meaningOf(severity)}
+            isPressed={isPressed}
+            onPress={() => onChange({ ...filter, severity: isPressed ? null : severity })}
+          >
+            {`${counts[severity]} ${severityWords[severity].toLowerCase()}`}
+          </ToggleChip>
+        )
+      })}
+      {view.engines.length > 0 && (
+        <Select
+          label="Engine:"
+          options={[{ id: '', label: 'any' }, ...view.engines.map(({ id, name }) => ({ id, label: name }))]}
+          value={filter.engine}
+          onChange={engine => onChange({ ...filter, engine })}
+        />
+      )}
+      <span className={viewStyles.gap} />
+      <span className={viewStyles.hint}>{progressInWords(view)}</span>
+    </div>
+  )
+}
+
+/** What was not looked at, or not whole; a kind that is not served can have no fault. */
+function notLookedAt(view: Found): readonly string[] {
+  const { notes, omitted, sources } = view
+  const lookedAt = lookedAtInWords(view)
+  const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
+  return [
+    ...(omitted > 0
+      ? [`${omitted} more findings are not shown. None is more severe than the findings in this list.`]
+      : []),
+    ...(lookedAt === '' ? [] : [lookedAt]),
+    ...notes,
+    ...(notServed.length > 0 ? [`The API server does not serve ${notServed.join(', ')}.`] : []),
+  ]
+}
+
+/** Healthy, or not known to be: the two are never confused. */
+function NoFindings({ context, view }: { readonly context: ContextId; readonly view: Found }) {
+  const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
+  if (view.loading > 0 || view.sources.some(({ state }) => state === 'loading'))
+    return <EmptyState title="Checking admission configuration…" detail={progressInWords(view)} />
+  if (unreadable.length > 0)
+    return (
+      <EmptyState
+        meaning="unknown"
+        title="Check incomplete"
+        detail="Some resources could not be loaded, so they may have problems that are not shown."
+        causes={unreadInWords(view)}
+      />
+    )
+  return (
+    <EmptyState
+      meaning="good"
+      title="No findings"
+      actions={<ReadSecrets context={context} view={view} />}
+      detail={
+        <>
+          Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
+          automatically.{' '}
+          {notLookedAt(view).map(note => (
+            <span key={note} className={styles.note}>
+              {' '}
+              {note}{' '}
+            </span>
+          ))}
+        </>
+      }
+    />
+  )
+}

@@ -1,0 +1,75 @@
+import { useMemo, useState } from 'react'
+import { Button, copyText } from '#renderer/components/ui/index.ts'
+import type { FixDiff } from '#shared/admission/findings/types.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from './FixLines.module.css'
+import { diffText, foldText, type TextLine, textDiff } from './lines.ts'
+import { ReviewFixButton } from './ReviewFixButton.tsx'
+
+/** The change of one object as lines of YAML, to read and to copy. */
+export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
+  const [isWhole, setIsWhole] = useState(false)
+  const { object, before, after } = diff
+  const lines = useMemo(() => textDiff(before, after), [before, after])
+  const parts = useMemo(
+    () => (isWhole ? [{ type: 'lines' as const, lines }] : foldText(lines)),
+    [lines, isWhole],
+  )
+  const place = object.ref.namespace === '' ? object.ref.name : `${object.ref.namespace}/${object.ref.name}`
+  const name = `${object.kind} ${place}`
+  const isNew = before === ''
+  const copyChange = () => void copyText(diffText(name, lines), 'the diff')
+  return (
+    <div className={styles.fix}>
+      <div className={styles.head}>
+        <span className={styles.name}>
+          {visibleText(name)}
+          {isNew && ' · new object'}
+        </span>
+        <ReviewFixButton context={context} diff={diff} />
+        {!isNew && <Button onPress={copyChange}>Copy diff</Button>}
+        <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
+          Copy JSON patch
+        </Button>
+        {isNew && <Button onPress={() => void copyText(after, 'the YAML')}>Copy YAML</Button>}
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
+      <section className={styles.lines} aria-label={`Changes to ${name}`} tabIndex={0}>
+        <div className={styles.sheet}>
+          {parts.map((part, at) =>
+            part.type === 'fold' ? (
+              // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place
+              <div key={at} className={styles.fold}>
+                <Button look="quiet" onPress={() => setIsWhole(true)}>
+                  {`▸ ${part.count} unchanged lines`}
+                </Button>
+              </div>
+            ) : (
+              // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place
+              <Lines key={at} lines={part.lines} />
+            ),
+          )}
+        </div>
+      </section>
+      <p className={styles.note}>
+        The diff omits unchanged list items and shortens long values. The JSON patch is complete.
+      </p>
+    </div>
+  )
+}
+
+const signs = { same: ' ', removed: '−', added: '+' } as const
+const words = { same: '', removed: 'removed', added: 'added' } as const
+
+function Lines({ lines }: { readonly lines: readonly TextLine[] }) {
+  return lines.map(({ kind, text }, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the same line may come twice
+    <div key={at} className={`${styles.line} ${styles[kind]}`}>
+      <span className={styles.sign} aria-hidden="true">
+        {signs[kind]}
+      </span>
+      <span className="visually-hidden">{words[kind]}</span>
+      <span>{visibleText(text)}</span>
+    </div>
+  ))
+}

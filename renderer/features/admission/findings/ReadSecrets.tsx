@@ -1,0 +1,15 @@
+import { Button } from '#renderer/components/ui/index.ts'
+import { readSecretsForFindings } from '#renderer/platform/live/index.ts'
+import type { FindingsView } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+export interface ReadSecretsProps {
+  readonly context: ContextId
+  readonly view: FindingsView
+}
+
+/** Serving certificates stand in Secrets, which are read only after this; remembered until the context is closed. */
+export function ReadSecrets({ context, view }: ReadSecretsProps) {
+  if (view.readsSecrets || view.webhooks.length === 0) return null
+  return <Button onPress={() => readSecretsForFindings(context)}>Read serving certificates</Button>
+}

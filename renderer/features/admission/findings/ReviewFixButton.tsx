@@ -1,0 +1,48 @@
+import { type ReactNode, useState } from 'react'
+import { openReview } from '#renderer/components/panels/review.ts'
+import { announce, Button } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { FixDiff } from '#shared/admission/findings/types.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { Plan } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** Opens a finding's fix in the write review. Snapshots cannot be changed, so they have no button. */
+export function ReviewFixButton({
+  context,
+  diff,
+}: {
+  readonly context: ContextId
+  readonly diff: FixDiff
+}): ReactNode {
+  const [isBusy, setIsBusy] = useState(false)
+  if (useContextEntry(context)?.origin === 'snapshot') return null
+  const review = (): void => {
+    if (isBusy) return
+    setIsBusy(true)
+    planFix(context, diff)
+      .then(openReview, (error: unknown) => announce(errorBody(error).message))
+      .finally(() => setIsBusy(false))
+  }
+  return (
+    <Button look="primary" onPress={review}>
+      {isBusy ? 'Running dry run…' : 'Review fix…'}
+    </Button>
+  )
+}
+
+function planFix(context: ContextId, { object: { kind, ref }, operations }: FixDiff): Promise<Plan> {
+  const created = operations.find(({ path }) => path === '')
+  if (created === undefined)
+    return engine.call('writes.planPatch', { context, kind, ref, patch: JSON.stringify(operations) })
+  return engine.call('writes.plan', {
+    context,
+    text: JSON.stringify(created.value),
+    draft: null,
+    method: { type: 'create' },
+    namespace: ref.namespace,
+    fieldValidation: 'Strict',
+    leave: [],
+  })
+}

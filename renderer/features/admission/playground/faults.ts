@@ -1,0 +1,70 @@
+import type { EvaluatedExpression, KindSchema } from '#shared/ipc/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
+import { nearestName } from '#shared/text/index.ts'
+
+/** What went wrong, without the expression in which it did. */
+export function faultOf(message: string): string {
+  return /^expression '.*' resulted in error: (?<fault>.+)$/s.exec(message)?.groups?.fault ?? message
+}
+
+/** Why an expression fails, with what the schema or the values say of it. */
+export function failureInWords(
+  told: string,
+  expression: Pick<EvaluatedExpression, 'source' | 'parts'>,
+  schema: KindSchema | null,
+): string {
+  const message = faultOf(told)
+  const key = /no such key: (\w+)/.exec(message)?.[1]
+  if (key !== undefined) {
+    const near = schema === null ? null : nearestName(key, fieldNames(schema))
+    return near === null ? message : `${message}. Did you mean ${near}?`
+  }
+  if (message !== 'no such overload') return message
+  const operands = operandsOf(message, expression)
+  return operands === null ? message : `${message}: ${operands}`
+}
+
+/** `string + int`: the types of the operands of the innermost part that fails; null where they are not known. */
+function operandsOf(
+  message: string,
+  { source, parts }: Pick<EvaluatedExpression, 'source' | 'parts'>,
+): string | null {
+  const failing = parts
+    .filter(({ text }) => text === message)
+    .toSorted((one, other) => one.end - one.start - (other.end - other.start))[0]
+  if (failing === undefined) return null
+  const inner = parts.filter(
+    part => part !== failing && part.start >= failing.start && part.end <= failing.end,
+  )
+  const [left, right] = inner
+    .filter(
+      part => !inner.some(other => other !== part && other.start <= part.start && other.end >= part.end),
+    )
+    .toSorted((one, other) => one.start - other.start)
+  if (left === undefined || right === undefined) return null
+  const operator = source.slice(left.end, right.start).replace(/[()\s]/g, '')
+  const types = [typeOf(left.text), typeOf(right.text)]
+  if (types.includes(null) || !/^[^\w\s]{1,2}$/.test(operator)) return null
+  return `${types[0]} ${operator} ${types[1]}`
+}
+
+/** Type of a value, as it is written. */
+function typeOf(text: string): string | null {
+  if (/^["']/.test(text)) return 'string'
+  if (text === 'true' || text === 'false') return 'bool'
+  if (text === 'null') return 'null'
+  if (/^-?\d+$/.test(text)) return 'int'
+  if (/^\d+u$/.test(text)) return 'uint'
+  if (/^-?\d+\.\d+/.test(text)) return 'double'
+  if (text.startsWith('[')) return 'list'
+  return text.startsWith('{') ? 'map' : null
+}
+
+function fieldNames({ schemas }: KindSchema): ReadonlySet<string> {
+  const names = new Set<string>()
+  for (const schema of Object.values(schemas)) {
+    const fields = isMapping(schema) ? schema.properties : undefined
+    if (isMapping(fields)) for (const name of Object.keys(fields)) names.add(name)
+  }
+  return names
+}

@@ -1,0 +1,61 @@
+import { type ReactNode, useMemo } from 'react'
+import { GraphView } from '#renderer/components/graph/GraphView.tsx'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { bindingGroup } from './bindingGroup.ts'
+import styles from './Policies.module.css'
+import { type PolicyResults, violationsOf } from './violations.ts'
+
+interface BindingGraphProps {
+  readonly context: ContextId
+  readonly policy: CatalogPolicy
+  readonly namespaces: PolicyCatalog['namespaces']
+  readonly run: PolicyResults | null
+  readonly selected: string | null
+  readonly onSelect: (node: string | null) => void
+}
+
+/** In pixels. A graph with more rows is panned. */
+const rowHeight = 78
+const maxRows = 4
+const ignore = (): void => undefined
+
+export function BindingGraph({
+  context,
+  policy,
+  namespaces,
+  run,
+  ...selection
+}: BindingGraphProps): ReactNode {
+  const groups = useMemo(
+    () => [bindingGroup(policy, namespaces, violationsOf(policy, run))],
+    [policy, namespaces, run],
+  )
+  const rows = Math.min(policy.bindings.length, maxRows)
+  const open = (node: string): void => {
+    const binding = policy.bindings.find(({ id }) => node.endsWith(` ${id}`))
+    const { ref } = binding ?? policy
+    if (ref) navigate(addressOf.object(context, ref))
+  }
+  return (
+    <div className={styles.graph} style={{ height: rows * rowHeight + 42 }}>
+      <GraphView
+        {...selection}
+        isCompact
+        label="Binding graph"
+        groups={groups}
+        resetKey={policy.id}
+        isLoading={false}
+        fileName={policy.name}
+        toolbar={null}
+        banners={null}
+        placeholder={null}
+        details={null}
+        onOpen={open}
+        onToggle={ignore}
+        onMenu={ignore}
+      />
+    </div>
+  )
+}

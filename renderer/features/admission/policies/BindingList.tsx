@@ -1,0 +1,125 @@
+import type { ReactNode } from 'react'
+import { Chip, type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { ruleMatrix } from '#shared/admission/model/words.ts'
+import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import styles from '../detail/Detail.module.css'
+import { ProblemChips } from '../detail/ProblemList.tsx'
+import { RuleMatrix } from '../detail/RuleMatrix.tsx'
+import { namespaceRef } from '../namespaceRef.ts'
+import { scopeTitle } from './bindingGroup.ts'
+
+const maxLinks = 12
+const titles: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }
+
+interface BindingListProps {
+  readonly context: ContextId
+  readonly bindings: readonly CatalogBinding[]
+  readonly namespaces: PolicyCatalog['namespaces']
+  readonly selected: string | undefined
+}
+
+export function BindingList({ context, bindings, namespaces, selected }: BindingListProps): ReactNode {
+  if (bindings.length === 0) return null
+  const select = namespaceSelection(namespaces)
+  return (
+    <Section title={titles[bindings[0]?.role ?? ''] ?? 'Bindings'} aside={bindings.length}>
+      <ul className={styles.list}>
+        {bindings.map(binding => (
+          <li
+            key={binding.id}
+            className={`${styles.expression} ${binding.id === selected ? styles.marked : ''}`}
+            aria-current={binding.id === selected || undefined}
+          >
+            <div className={styles.row}>
+              {binding.ref === null ? (
+                visibleText(binding.name)
+              ) : (
+                <ObjectLink context={context} target={binding.ref} />
+              )}
+              {binding.actions.map(action => (
+                <Chip key={action}>{action}</Chip>
+              ))}
+              <ProblemChips problems={binding.problems} most={2} />
+            </div>
+            <DefinitionList items={bindingFacts(context, binding, select(binding))} />
+            <ResourceRules name={binding.name} of={binding} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}
+
+function bindingFacts(
+  context: ContextId,
+  binding: CatalogBinding,
+  names: readonly string[] | null,
+): Definition[] {
+  const { namespaces, parameter, limits } = binding
+  const facts: Definition[] = [{ term: 'Scope', description: visibleText(scopeTitle(binding)) }]
+  if (namespaces?.length)
+    facts.push({
+      term: 'Namespaces',
+      description: names === null ? 'Unknown' : <Links context={context} refs={names.map(namespaceRef)} />,
+    })
+  if (limits.length > 0) facts.push({ term: 'Limits', description: visibleText(limits.join(' ')) })
+  if (parameter !== null)
+    facts.push({
+      term: 'Parameter',
+      description:
+        parameter.refs.length > 0 ? (
+          <Links context={context} refs={parameter.refs} />
+        ) : (
+          visibleText(`${parameter.kind} ${parameter.name} (${parameter.state})`)
+        ),
+    })
+  return [...facts, ...definitionsOf(binding.facts)]
+}
+
+export function definitionsOf(facts: CatalogPolicy['facts']): Definition[] {
+  return facts.map(({ term, text }) => ({ term, description: visibleText(text) }))
+}
+
+function Links({
+  context,
+  refs,
+}: {
+  readonly context: ContextId
+  readonly refs: readonly ObjectRef[]
+}): ReactNode {
+  if (refs.length === 0) return 'None'
+  return (
+    <span className={styles.row}>
+      {refs.slice(0, maxLinks).map(ref => (
+        <ObjectLink key={`${ref.namespace}/${ref.name}`} context={context} target={ref} />
+      ))}
+      {refs.length > maxLinks && `and ${refs.length - maxLinks} more`}
+    </span>
+  )
+}
+
+interface ResourceRulesProps {
+  readonly name: string
+  readonly of: CatalogPolicy | CatalogBinding
+}
+
+export function ResourceRules({ name, of }: ResourceRulesProps): ReactNode {
+  // The API server never calls a mutating policy for DELETE.
+  const never = 'kind' in of && of.kind === 'MutatingAdmissionPolicy' ? ['DELETE'] : []
+  return (
+    <>
+      {of.resourceRules.length > 0 && (
+        <RuleMatrix label={`Resources of ${name}`} rows={ruleMatrix(of.resourceRules, never)} />
+      )}
+      {of.excludedRules.length > 0 && (
+        <>
+          <p className={styles.caption}>Excluded</p>
+          <RuleMatrix label={`Resources excluded by ${name}`} rows={ruleMatrix(of.excludedRules)} excludes />
+        </>
+      )}
+    </>
+  )
+}

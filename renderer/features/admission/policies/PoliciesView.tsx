@@ -1,0 +1,191 @@
+import { type ReactNode, useCallback, useMemo } from 'react'
+import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
+import { Button, EmptyState, SplitPane, useIsWider, useLater } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { SourceBanners, WholeState } from '#renderer/components/view/SourceBanners.tsx'
+import { default as styles } from '#renderer/components/view/View.module.css'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, formatAddress, navigate } from '#renderer/routing/index.ts'
+import type { PolicySelection } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
+import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
+import { Status } from '../detail/Status.tsx'
+import { isStale } from '../isStale.ts'
+import { useLinkedSelection } from '../useLinkedSelection.ts'
+import { PolicyDetail } from './PolicyDetail.tsx'
+import { PolicyToolbar } from './PolicyToolbar.tsx'
+import { usePolicyResults } from './PolicyViolations.tsx'
+import { filterRows, noFilter, type PolicyRow, policyRows, tableOf } from './policyRows.ts'
+
+interface PoliciesViewProps {
+  readonly context: ContextId
+  readonly selection?: PolicySelection | undefined
+}
+
+/** How long to wait for all kinds before showing the policies that have loaded. */
+const maxWaitMs = 3000
+const firstSort = { column: 'Status', descending: false }
+
+/** The policies of all engines as a table, with the details of the selected policy below. */
+export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNode {
+  const { value, error } = useStream('admission.catalog', { context })
+  const hasWaited = useLater(maxWaitMs)
+  if (value === null || (!hasWaited && value.sources.some(({ state }) => state === 'loading')))
+    return <Pending what="policies" error={error} />
+  return (
+    <div className={styles.view}>
+      {value.policies.length === 0 ? (
+        <WholeState
+          sources={withFewErrors(value.sources)}
+          plural="policies"
+          meaning="This cluster has no admission policies or bindings."
+          actions={<CreatePolicyButton context={context} />}
+        />
+      ) : (
+        <>
+          <SourceBanners context={context} sources={value.sources} error={error} />
+          <PolicyBody
+            context={context}
+            catalog={value}
+            selection={selection}
+            isOld={isStale(value.sources, error)}
+          />
+        </>
+      )}
+    </div>
+  )
+}
+
+/** Gatekeeper adds a kind for each template, and a user without access gets the same error for all of them. */
+function withFewErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
+  const repeated = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
+  return sources.filter(source => !repeated.includes(source))
+}
+
+function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }: PolicySelection): boolean {
+  if (aliases?.includes(policy || binding)) return true
+  return policy === '' ? bindings.some(each => each.id === binding) : id === policy
+}
+
+function linkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
+  const linked = rows.filter(({ policy }) => isLinked(policy, selection))
+  // A violation knows only the template's name, which is the constraint's kind in lowercase.
+  return (
+    (linked.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? linked[0])?.key ??
+    null
+  )
+}
+
+function subjectOf({ policy, binding }: PolicySelection): string {
+  const name = (policy || binding).replace(/^[\w-]+\//, '')
+  return policy === '' ? `Binding ${name}` : `Policy ${name}`
+}
+
+interface PolicyBodyProps extends PoliciesViewProps {
+  readonly catalog: PolicyCatalog
+  readonly isOld: boolean
+}
+
+function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): ReactNode {
+  const run = usePolicyResults(context)
+  const all = useMemo(() => policyRows(catalog, run, isOld), [catalog, run, isOld])
+  const linked = selection && linkedKey(all, selection)
+  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
+  const rows = useMemo(() => filterRows(all, filter, catalog.namespaces), [all, filter, catalog])
+  const isNarrow = !useIsWider(1200)
+  const table = useMemo(() => tableOf(rows, isNarrow), [rows, isNarrow])
+  const selected = rows.find(({ key }) => key === chosen) ?? rows[0]
+  const key = selected?.key ?? ''
+  // The table owns its cursor. Move it only when the selection comes from somewhere else.
+  const forcedKey = selection !== undefined || key !== chosen ? key : null
+  // A linked row can move while the remaining kinds load.
+  const position = selection && rows.findIndex(row => row.key === key)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
+  const reveal = useMemo(() => ({ key: forcedKey ?? '' }), [forcedKey, filter, selection, position])
+  const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
+    (row, column) => {
+      const status = column.name === 'Status' ? all.find(each => each.key === row.key)?.status : undefined
+      return status && <Status {...status} />
+    },
+    [all],
+  )
+  return (
+    <>
+      {selection && linked === null && (
+        <NotFoundBanner subject={subjectOf(selection)} sources={catalog.sources} />
+      )}
+      <PolicyToolbar
+        {...{ context, catalog, filter }}
+        count={`${rows.length} of ${all.length}`}
+        onChange={next => change({ filter: next })}
+      />
+      {filter.namespace !== '' && (
+        <HiddenPolicies
+          context={context}
+          namespace={filter.namespace}
+          count={filterRows(all, { ...filter, namespace: '' }, null).length - rows.length}
+        />
+      )}
+      {selected === undefined ? (
+        <EmptyState
+          title="No policies match the filter"
+          actions={<Button onPress={() => change({ filter: noFilter })}>Show all</Button>}
+        />
+      ) : (
+        <SplitPane
+          isExpandable
+          direction="rows"
+          label="Resize details pane"
+          share={50}
+          first={
+            <LocalTable
+              {...{ context, ...table, firstSort, reveal, renderCell }}
+              label="Policies"
+              onActive={row =>
+                row && (selection === undefined || row.key !== key) && change({ chosen: row.key })
+              }
+              onOpen={row => openPolicy(context, all.find(each => each.key === row.key)?.policy)}
+            />
+          }
+          second={
+            <PolicyDetail
+              {...{ context, run }}
+              policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
+              constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
+              namespaces={catalog.namespaces}
+              marked={linked ? selection : undefined}
+            />
+          }
+        />
+      )}
+    </>
+  )
+}
+
+interface HiddenPoliciesProps {
+  readonly context: ContextId
+  readonly namespace: string
+  readonly count: number
+}
+
+function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): ReactNode {
+  if (count === 0) return null
+  const text =
+    count === 1
+      ? `1 policy is hidden because it does not apply to namespace ${namespace}.`
+      : `${count} policies are hidden because they do not apply to namespace ${namespace}.`
+  return (
+    <p className={styles.notice}>
+      {visibleText(text)}{' '}
+      <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
+    </p>
+  )
+}
+
+function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
+  const binding = policy?.bindings[0]
+  const ref = binding?.role === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
+  if (ref) navigate(addressOf.object(context, ref))
+}

@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react'
+import { DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { useFindings } from '#renderer/platform/live/index.ts'
+import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+const labels = { succeeded: 'Succeeded', deny: 'Denied', warn: 'Warned', audit: 'Audited', errors: 'Errors' }
+
+/** A native policy's results, from API server metrics. */
+export function PolicyCounts({
+  context,
+  id,
+}: {
+  readonly context: ContextId
+  readonly id: string
+}): ReactNode {
+  const { value } = useFindings(context)
+  const counts = value?.policies.find(each => each.id === id)?.counts
+  if (!counts) return null
+  const items = Object.entries(labels).flatMap(([key, term]) =>
+    counts[key] ? [{ term, description: counts[key].toLocaleString('en') }] : [],
+  )
+  const p99 = quantile(counts, 0.99)
+  if (p99 !== null) items.push({ term: 'p99 latency', description: formatLatency(p99) })
+  return (
+    <Section title="Checks since the API server started">
+      <DefinitionList items={items} />
+    </Section>
+  )
+}

@@ -1,0 +1,151 @@
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { editObject } from '#renderer/components/panels/review.ts'
+import { Banner, Button, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { useDiscovery } from '#renderer/platform/live/index.ts'
+import { type AdmissionQuestion, addressOf, navigate } from '#renderer/routing/index.ts'
+import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import type { PolicySelection } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import detail from '../detail/Detail.module.css'
+import { RequestLinks } from '../trace/RequestLinks.tsx'
+import { ruleRequests } from '../trace/ruleRequests.ts'
+import { useCanWrite } from '../useCanWrite.ts'
+import { BindingGraph } from './BindingGraph.tsx'
+import { BindingList, definitionsOf, ResourceRules } from './BindingList.tsx'
+import styles from './Policies.module.css'
+import { PolicyCounts } from './PolicyCounts.tsx'
+import { PolicyRules } from './PolicyRules.tsx'
+import { PolicyViolations } from './PolicyViolations.tsx'
+import type { PolicyResults } from './violations.ts'
+
+interface PolicyDetailProps {
+  readonly context: ContextId
+  readonly policy: CatalogPolicy
+  readonly namespaces: PolicyCatalog['namespaces']
+  readonly run: PolicyResults | null
+  /** The binding and rules that the address selects. */
+  readonly marked: PolicySelection | undefined
+  readonly constraint: CatalogBinding | undefined
+}
+
+export function PolicyDetail({
+  context,
+  policy,
+  namespaces,
+  run,
+  marked,
+  constraint,
+}: PolicyDetailProps): ReactNode {
+  const scroller = useRef<HTMLElement>(null)
+  const view = `${constraint?.id ?? policy.id} ${JSON.stringify(marked)}`
+  const [chosen, setChosen] = useState<{ readonly view: string; readonly node: string | null } | null>(null)
+  const binding = constraint?.id ?? marked?.binding
+  const node = chosen?.view === view ? chosen.node : binding ? `binding ${binding}` : null
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
+  useLayoutEffect(() => {
+    scroller.current?.scrollTo(0, 0)
+    scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })
+  }, [view])
+  const problems = [
+    ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
+    ...policy.bindings.flatMap(({ id, name, role, problems }) =>
+      problems.map(each => ({
+        ...each,
+        key: `${id} ${each.id} ${each.label}`,
+        title: `${role} ${name}: ${each.title}`,
+      })),
+    ),
+  ]
+  return (
+    <>
+      <Header context={context} policy={policy} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
+      <section ref={scroller} className={styles.scroller} aria-label="Policy details" tabIndex={0}>
+        {problems.map(({ key, title, detail, ...finding }) => (
+          <Banner key={key} meaning={meaningOfFinding(finding)}>
+            {visibleText(`${title}. ${detail}`)}
+          </Banner>
+        ))}
+        {policy.bindings.length > 0 && (
+          <BindingGraph
+            {...{ context, policy, namespaces, run }}
+            selected={node}
+            onSelect={next => setChosen({ view, node: next })}
+          />
+        )}
+        <div className={styles.columns}>
+          <div className={detail.part}>
+            <PolicyRules policy={policy} marked={marked?.rules ?? []} />
+            {policy.resourceRules.length > 0 && (
+              <Section title="Match">
+                <ResourceRules name={policy.name} of={policy} />
+                <DefinitionList
+                  items={[
+                    {
+                      term: 'Trace',
+                      description: <RequestLinks context={context} rules={policy.resourceRules} />,
+                    },
+                    ...definitionsOf(policy.facts),
+                  ]}
+                />
+              </Section>
+            )}
+          </div>
+          <div className={detail.part}>
+            <PolicyViolations {...{ context, policy, run }} constraint={constraint?.name} />
+            <PolicyCounts context={context} id={policy.id} />
+            <Related context={context} policy={policy} />
+            <BindingList
+              {...{ context, namespaces }}
+              bindings={policy.bindings}
+              selected={node?.replace(/^\w+ /, '')}
+            />
+          </div>
+        </div>
+      </section>
+    </>
+  )
+}
+
+function Related({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+  return [...Map.groupBy(policy.related ?? [], ({ role }) => role)].map(([role, objects]) => (
+    <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
+      <ul className={detail.list}>
+        {objects.map(({ ref, note }) => (
+          <li key={`${ref.namespace}/${ref.name}`} className={detail.row}>
+            <ObjectLink context={context} target={ref} />
+            <span className={detail.caption}>{visibleText(note)}</span>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  ))
+}
+
+function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+  const { id, name, kind, ref, tools, resourceRules } = policy
+  const canEdit = useCanWrite(context, ref, ['patch', 'update'])
+  const [request] = ruleRequests(resourceRules, useDiscovery(context), 1)
+  const question: Partial<AdmissionQuestion> = {
+    object: { type: 'stored' },
+    ...(request && {
+      operation: request.operation,
+      resource: { group: request.info.group, version: request.info.version, resource: request.info.resource },
+      subresource: request.subresource,
+    }),
+  }
+  const playground = () =>
+    navigate(addressOf.scratchpad(context, { type: 'policy', text: '', from: id }, question))
+  return (
+    <div className={styles.header}>
+      <h2 className={styles.name}>
+        {ref === null ? visibleText(name) : <a href={addressOf.object(context, ref)}>{visibleText(name)}</a>}
+      </h2>
+      <span className={styles.kind}>{visibleText(kind)}</span>
+      {tools.includes('playground') && <Button onPress={playground}>Open in Playground</Button>}
+      {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
+    </div>
+  )
+}

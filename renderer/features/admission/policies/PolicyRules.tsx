@@ -1,0 +1,65 @@
+import type { ReactNode } from 'react'
+import { Chip, CodeBlock, Section } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { CatalogCode, CatalogPolicy, CatalogRule } from '#shared/policy/catalog/types.ts'
+import { CelExpression } from '../detail/CelExpression.tsx'
+import styles from '../detail/Detail.module.css'
+
+interface PolicyRulesProps {
+  readonly policy: CatalogPolicy
+  /** Paths of the rules to mark, such as `validations[1]`. */
+  readonly marked: readonly string[]
+}
+
+export function PolicyRules({ policy: { rules, check }, marked }: PolicyRulesProps): ReactNode {
+  if (rules.length === 0) return null
+  const mark =
+    marked.length === 1 ? 'Matches the error' : `One of ${marked.length} rules that match the error`
+  return (
+    <Section title="Rules" aside={check && <Chip meaning={check.meaning}>{check.label}</Chip>}>
+      {rules.map(rule => (
+        <Rule key={rule.path} rule={rule} mark={marked.includes(rule.path) ? mark : undefined} />
+      ))}
+      {check?.detail && <p className={styles.caption}>{visibleText(check.detail)}</p>}
+    </Section>
+  )
+}
+
+function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: string | undefined }): ReactNode {
+  const { title, code, message, messageCode, note } = rule
+  return (
+    <div
+      className={`${styles.expression} ${mark ? styles.marked : ''}`}
+      aria-current={mark ? true : undefined}
+      data-marked-rule={mark}
+    >
+      <div className={styles.caption}>
+        {visibleText(title)}
+        {mark && <strong className={styles.strong}>{` · ${mark}`}</strong>}
+      </div>
+      {code !== null && <Code label={title} code={code} />}
+      {message !== '' && (
+        <div className={styles.caption}>
+          Message: <strong className={styles.strong}>{visibleText(message)}</strong>
+        </div>
+      )}
+      {messageCode && (
+        <>
+          <div className={styles.caption}>
+            {message === '' ? 'Message expression' : 'Message expression (overrides the message)'}
+          </div>
+          <Code label={`Message expression of ${title}`} code={messageCode} />
+        </>
+      )}
+      {note && <div className={styles.text}>{visibleText(note)}</div>}
+    </div>
+  )
+}
+
+function Code({ label, code }: { readonly label: string; readonly code: CatalogCode }): ReactNode {
+  return code.language === 'cel' ? (
+    <CelExpression label={label} expression={code.text} warnings={code.warnings} />
+  ) : (
+    <CodeBlock label={label}>{code.text}</CodeBlock>
+  )
+}

@@ -1,0 +1,45 @@
+import type { ReactNode } from 'react'
+import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { default as styles } from '#renderer/components/view/View.module.css'
+import type { ContextId } from '#shared/kube/index.ts'
+import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
+import { type PolicyFilter, resourceChoices } from './policyRows.ts'
+
+interface PolicyToolbarProps {
+  readonly context: ContextId
+  readonly catalog: PolicyCatalog
+  readonly filter: PolicyFilter
+  readonly count: string
+  readonly onChange: (filter: PolicyFilter) => void
+}
+
+export function PolicyToolbar({ context, catalog, filter, count, onChange }: PolicyToolbarProps): ReactNode {
+  const { policies, namespaces } = catalog
+  const field = (name: keyof PolicyFilter) => ({
+    value: filter[name],
+    onChange: (value: string) => onChange({ ...filter, [name]: value }),
+  })
+  return (
+    <div className={styles.toolbar}>
+      <FilterText label="Filter policies" {...field('text')} />
+      <ChoiceFilter label="Engine:" choices={policies.map(({ engine }) => engine)} {...field('engine')} />
+      <ChoiceFilter
+        label="Namespace:"
+        choices={namespaces?.map(({ name }) => name) ?? []}
+        allowsOthers={namespaces === null}
+        {...field('namespace')}
+      />
+      <ChoiceFilter
+        label="Resource:"
+        choices={resourceChoices(policies)}
+        allowsOthers
+        {...field('resource')}
+      />
+      <span className={styles.gap} />
+      <span className={styles.hint}>{count}</span>
+      <CreatePolicyButton context={context} />
+    </div>
+  )
+}

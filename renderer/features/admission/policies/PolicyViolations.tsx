@@ -1,0 +1,86 @@
+import { type ReactNode, useMemo } from 'react'
+import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
+import { Age, Button, Section } from '#renderer/components/ui/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
+import { cancelAudit, startAudit, useAuditRun } from '../audit/runs.ts'
+import styles from '../detail/Detail.module.css'
+import { canAudit, type PolicyResults, type Violations, violationsOf, violationsText } from './violations.ts'
+
+const query = { start: 0, count: 5 }
+
+/** The audit that this view shares with the Violations view. */
+const auditPlace = (context: ContextId): string => `${context} view`
+
+export function usePolicyResults(context: ContextId): PolicyResults {
+  const run = useAuditRun(auditPlace(context))
+  const summary = useStream('violations.summary', { context }).value
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the progress of a running audit changes no result
+  return useMemo(() => ({ run, summary }), [run?.request, run?.endedAt, run?.error, summary])
+}
+
+interface PolicyViolationsProps {
+  readonly context: ContextId
+  readonly policy: CatalogPolicy
+  readonly run: PolicyResults | null
+  readonly constraint: string | undefined
+}
+
+export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
+  const { context, policy, run: results, constraint } = props
+  const policies = [constraint ?? policy.name]
+  const violations = violationsOf(policy, results, constraint)
+  const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []
+  const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
+  const scope = { context, policies, policyKind: policy.kind, namespaces }
+  const view = useStream('violations.view', hasRows ? { ...scope, query } : null).value
+  if (!policy.tools.includes('audit') && violations === null) return null
+  const run = results?.run ?? null
+  const isRunning = run !== null && run.error === null && run.endedAt === null
+  const place = auditPlace(context)
+  const button = (
+    <Button onPress={() => (isRunning ? cancelAudit(place) : startAudit(place, { context }))}>
+      {isRunning ? 'Cancel audit' : 'Run audit'}
+    </Button>
+  )
+  return (
+    <Section
+      title="Violations"
+      aside={violations === null ? undefined : violationsText(violations)}
+      actions={canAudit(policy) ? button : undefined}
+    >
+      {view?.rows.map(violation => (
+        <ViolationLine
+          key={JSON.stringify(violation)}
+          context={context}
+          violation={violation}
+          omit="policy"
+        />
+      ))}
+      <p className={styles.caption}>
+        {isRunning ? 'Auditing…' : <Caption run={run} violations={violations} />}
+      </p>
+      <a className={styles.text} href={addressOf.audit(context, { policies, namespaces })}>
+        Open in Violations
+      </a>
+    </Section>
+  )
+}
+
+function Caption({
+  run,
+  violations,
+}: Pick<PolicyResults, 'run'> & { readonly violations: Violations | null }): ReactNode {
+  const failure = run?.view?.error ?? run?.error
+  if (failure) return visibleText(`The audit failed: ${failure.message}`)
+  if (violations === null) return 'Not checked.'
+  if (!violations.isAudited || run?.endedAt == null) return 'Reported by the engine. Not audited.'
+  return (
+    <>
+      {violations.isPartial && 'Some objects could not be checked. '}
+      Audited <Age since={run.endedAt} /> ago.
+    </>
+  )
+}

@@ -1,0 +1,97 @@
+/** The graph of one policy. A node ID is a type, a space and the ID of the binding. */
+
+import { Folder, Layers, Link, ScrollText } from 'lucide-react'
+import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
+import { type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { namesInWords, resourcesInWords, rulesInWords } from '#shared/admission/model/words.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { describeCondition, namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { counted } from '#shared/text/index.ts'
+import type { Violations } from './violations.ts'
+
+const neutral = (text: string): GraphStatus => ({ text, meaning: null })
+
+function problemStatus([worst]: readonly EntryFinding[], otherwise: string): GraphStatus {
+  return worst === undefined ? neutral(otherwise) : { text: worst.label, meaning: meaningOfFinding(worst) }
+}
+
+export function scopeTitle({ namespaces }: CatalogBinding): string {
+  if (namespaces === null) return 'Cluster-scoped'
+  return [...new Set(namespaces.map(describeCondition))].join(', ') || 'All namespaces'
+}
+
+export function bindingGroup(
+  policy: CatalogPolicy,
+  namespaces: PolicyCatalog['namespaces'],
+  violations: Violations | null,
+): GraphGroup {
+  const select = namespaceSelection(namespaces)
+  const isMissing = policy.ref === null && policy.resourceRules.length === 0
+  const nodes: GraphNode[] = [
+    {
+      id: 'policy',
+      icon: ScrollText,
+      caption: 'Policy',
+      title: policy.name,
+      status: problemStatus(
+        policy.problems,
+        isMissing ? 'Not available' : rulesInWords(policy.resourceRules),
+      ),
+      shape: isMissing ? 'dashed' : undefined,
+    },
+  ]
+  const edges: GraphEdge[] = []
+  const add = (from: string, node: GraphNode): string => {
+    nodes.push({
+      ...node,
+      title: visibleText(node.title),
+      status: { ...node.status, text: visibleText(node.status.text) },
+    })
+    edges.push({ from, to: node.id, label: '', isDashed: false, isFailing: node.status.meaning === 'bad' })
+    return node.id
+  }
+  for (const binding of policy.bindings) {
+    const { id, name, role, actions, parameter } = binding
+    const from = add('policy', {
+      id: `binding ${id}`,
+      icon: Link,
+      caption: `${role} · ${actions.join(', ')}`,
+      title: name,
+      status: problemStatus(binding.problems, parameter === null ? '' : `Parameter: ${parameter.name}`),
+    })
+    if (isMissing) continue
+    const names = select(binding)
+    const scope = add(from, {
+      id: `scope ${id}`,
+      icon: Folder,
+      caption: 'Namespaces',
+      title: scopeTitle(binding),
+      status:
+        binding.namespaces === null
+          ? neutral('No namespace')
+          : names === null
+            ? { text: 'Unknown', meaning: 'unknown' }
+            : neutral(names.length > 2 ? counted(names.length, 'namespace') : namesInWords(names) || 'None'),
+    })
+    add(scope, {
+      id: `objects ${id}`,
+      icon: Layers,
+      caption: 'Objects',
+      title: resourcesInWords(
+        binding.resourceRules.length > 0 ? binding.resourceRules : policy.resourceRules,
+      ),
+      status: violationStatus(binding, violations),
+    })
+  }
+  return { id: 'graph', header: null, isExpanded: true, nodes, edges }
+}
+
+function violationStatus({ name }: CatalogBinding, violations: Violations | null): GraphStatus {
+  if (violations === null) return neutral('Not audited')
+  const groups = violations.groups.filter(({ binding }) => binding === undefined || binding === name)
+  const count = groups.reduce((sum, group) => sum + group.count, 0)
+  if (count > 0) return { text: counted(count, 'violation'), meaning: 'warning' }
+  if (!violations.isAudited) return neutral('Not audited')
+  return violations.isPartial ? { text: 'Partly audited', meaning: 'unknown' } : neutral('No violations')
+}

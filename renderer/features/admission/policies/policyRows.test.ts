@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest'
+import { policyCatalog } from '#shared/policy/catalog/catalog.ts'
+import { nativePolicies } from '#shared/policy/catalog/native.ts'
+import { binding, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
+import { filterRows, noFilter, policyRows } from './policyRows.ts'
+import type { PolicyResults } from './violations.ts'
+
+const rule = (operation: string, resource: string) => ({
+  matchConstraints: {
+    resourceRules: [{ operations: [operation], apiGroups: ['*'], apiVersions: ['*'], resources: [resource] }],
+  },
+})
+const namespaces = known(namespace('ci'), namespace('shop', { tier: 'prod' }))
+const prod = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
+const catalog = policyCatalog(namespaces, [
+  nativePolicies({
+    policies: {
+      validating: known(
+        policy('all', rule('CREATE', '*')),
+        policy('keep', rule('DELETE', 'configmaps')),
+        policy('unbound'),
+      ),
+      mutating: known(),
+    },
+    bindings: { validating: known(binding('a', 'all', prod), binding('b', 'keep')), mutating: known() },
+    namespaces,
+    served,
+    parameters: () => known(),
+  }),
+])
+
+function run(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
+  const done = { run: 'a', state: 'done', took: 10, gaps: [], totals: { omitted: 0 } }
+  return {
+    run: { request: { context: 'c', ...request }, view: { ...done, ...view }, error: null, endedAt: 100 },
+    summary: { run: 'a', gaps: [], counts },
+  } as unknown as PolicyResults
+}
+const counts = (count: number, rest: object = {}) => [
+  { kind: 'ValidatingAdmissionPolicy', policy: 'all', namespace: '', count, reported: 0, ...rest },
+]
+
+it('lists problems first and counts namespaces', () => {
+  expect(policyRows(catalog, null, false).map(({ name, cells }) => [name, cells[5]])).toEqual([
+    ['unbound', '–'],
+    ['all', '1 of 2'],
+    ['keep', 'All'],
+  ])
+  expect(policyRows(catalog, null, true).map(({ status }) => status.meaning)).not.toContain('good')
+})
+
+it.each([
+  [{ text: 'not BOUND' }, ['unbound']],
+  [{ namespace: 'ci' }, ['keep']],
+  [{ resource: 'pods' }, ['unbound', 'all']],
+  [{ engine: 'Pod Security' }, []],
+])('filters by %o', (filter, names) => {
+  const rows = filterRows(policyRows(catalog, null, false), { ...noFilter, ...filter }, catalog.namespaces)
+  expect(rows.map(({ name }) => name)).toEqual(names)
+})
+
+it.each([
+  ['a finished audit', run({}), '0'],
+  ['violations', run({}, {}, counts(3)), '3'],
+  ['an undecided result', run({}, {}, counts(0, { isPartial: true })), 'Unknown'],
+  ['a gap', run({ gaps: [{}] }, {}, counts(3)), '3+'],
+  ['counts that lag behind the audit', run({ run: 'b' }), 'Not audited'],
+  ['reported violations only', run({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
+  ['a canceled audit', run({ state: 'cancelled' }), 'Not audited'],
+  ['a draft', run({}, { draft: '' }), 'Not audited'],
+  ['another policy', run({}, { policies: ['keep'] }), 'Not audited'],
+  ['an audit older than the policy', run({ took: 200 }), 'Not audited'],
+])('never counts unchecked objects as passed: %s', (_, audit, text) => {
+  expect(policyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
+    'Not audited',
+    text,
+    'Not audited',
+  ])
+})

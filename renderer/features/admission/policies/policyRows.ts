@@ -1,0 +1,152 @@
+/** The rows and filters of the Policies table. */
+
+import type { LocalRow } from '#renderer/components/table/index.ts'
+import { resourceMatches } from '#shared/admission/model/rules.ts'
+import { resourcesInWords } from '#shared/admission/model/words.ts'
+import type { Column } from '#shared/ipc/index.ts'
+import { actionsOf, listingsOf, problemsOf, statusOf } from '#shared/policy/catalog/catalog.ts'
+import { coverageOf, mayApply, namespaceSelection } from '#shared/policy/catalog/coverage.ts'
+import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
+import { statusCell } from '../detail/Status.tsx'
+import { type PolicyResults, violationsOf, violationsText } from './violations.ts'
+
+export interface PolicyRow extends LocalRow {
+  readonly policy: CatalogPolicy
+  readonly status: PolicyStatus
+  /** Lowercase text for the filter. */
+  readonly text: string
+}
+
+/** Empty values match everything. */
+export interface PolicyFilter {
+  readonly text: string
+  readonly engine: string
+  readonly namespace: string
+  readonly resource: string
+}
+
+export const noFilter: PolicyFilter = { text: '', engine: '', namespace: '', resource: '' }
+
+const columns: readonly Column[] = Object.entries({
+  Name: 'Name of the policy, or of a Gatekeeper constraint and its template',
+  Status: 'The worst problem of the policy and its bindings',
+  Engine: 'The component that evaluates the policy',
+  Action: 'The actions of all bindings',
+  Resources: 'The resources that the policy matches',
+  Namespaces: 'The namespaces that the bindings select',
+  Violations: 'Violations from reports and the last audit. A dash means not checked.',
+}).map(([name, description]) => ({ name, description, type: 'string', priority: 0 }))
+
+const isEssential = columns.map(({ name }) => !['Engine', 'Resources', 'Namespaces'].includes(name))
+const narrowColumns = columns.filter((_, index) => isEssential[index])
+
+/** A narrow table omits the columns that the details pane and the filters also show. */
+export function tableOf(
+  rows: readonly PolicyRow[],
+  isNarrow: boolean,
+): { readonly columns: readonly Column[]; readonly rows: readonly LocalRow[] } {
+  if (!isNarrow) return { columns, rows }
+  return {
+    columns: narrowColumns,
+    rows: rows.map(row => ({ ...row, cells: row.cells.filter((_, index) => isEssential[index]) })),
+  }
+}
+
+const collator = new Intl.Collator('en', { numeric: true })
+
+/** Sorted by status, worst first, and then by name. */
+export function policyRows(
+  catalog: PolicyCatalog,
+  run: PolicyResults | null,
+  isStale: boolean,
+): readonly PolicyRow[] {
+  const select = namespaceSelection(catalog.namespaces)
+  const rows = catalog.policies.flatMap(listingsOf).map(({ key, name, policy, constraint }): PolicyRow => {
+    const current = statusOf(policy)
+    const status: PolicyStatus =
+      isStale && current.meaning === 'good' ? { meaning: 'unknown', label: 'Unknown' } : current
+    const cells = [
+      name,
+      statusCell(status),
+      policy.engine,
+      actionsOf(policy).join(', ') || '–',
+      resourcesInWords(policy.resourceRules) || '–',
+      namespacesText(policy, select, catalog.namespaces?.length ?? 0),
+      violationsText(violationsOf(policy, run, constraint?.name)),
+    ]
+    const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...searchTerms(policy)]
+      .join('\n')
+      .toLowerCase()
+    return { key, namespace: '', name, cells, figures: {}, policy, status, text }
+  })
+  return rows.sort(
+    (a, b) =>
+      collator.compare(statusCell(a.status), statusCell(b.status)) || collator.compare(a.name, b.name),
+  )
+}
+
+function namespacesText(
+  policy: CatalogPolicy,
+  select: ReturnType<typeof namespaceSelection>,
+  total: number,
+): string {
+  const bindings = policy.bindings.filter(
+    ({ namespaces, override }) => namespaces !== null && override?.state !== 'inactive',
+  )
+  if (bindings.length === 0) return policy.fallback?.state === 'unknown' ? 'Unknown' : '–'
+  if (policy.resourceRules.length === 0) return 'Unknown'
+  // The engine's own exclusions may be unreadable.
+  if (policy.digests && bindings.some(({ override }) => override?.state === 'unknown')) return 'Unknown'
+  if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
+  const lists = bindings.map(select)
+  return lists.includes(null) ? 'Unknown' : `${new Set(lists.flat()).size} of ${total}`
+}
+
+function searchTerms(policy: CatalogPolicy): readonly string[] {
+  return [
+    policy.kind,
+    policy.check?.label ?? '',
+    ...policy.resourceRules.flatMap(({ resources }) => resources),
+    ...policy.rules.flatMap(({ message, code, messageCode }) => [
+      message,
+      code?.text ?? '',
+      messageCode?.text ?? '',
+    ]),
+    ...policy.bindings.flatMap(({ name, parameter }) => [name, parameter?.kind ?? '', parameter?.name ?? '']),
+    ...(policy.related ?? []).map(({ ref }) => ref.name),
+    ...problemsOf(policy).map(({ label }) => label),
+  ]
+}
+
+export function filterRows(
+  rows: readonly PolicyRow[],
+  filter: PolicyFilter,
+  namespaces: PolicyCatalog['namespaces'],
+): readonly PolicyRow[] {
+  const words = filter.text.toLowerCase().split(/\s+/)
+  const namespace = namespaces?.find(({ name }) => name === filter.namespace) ?? {
+    name: filter.namespace,
+    labels: null,
+  }
+  const [resource = '', subresource = ''] = filter.resource.split('/')
+  return rows.filter(
+    ({ policy, text }) =>
+      words.every(word => text.includes(word)) &&
+      (filter.engine === '' || policy.engine === filter.engine) &&
+      (filter.namespace === '' || mayApply(coverageOf(policy, namespace).state)) &&
+      (resource === '' ||
+        policy.resourceRules.some(rule =>
+          rule.resources.some(each => resourceMatches(each, resource, subresource)),
+        )),
+  )
+}
+
+/** The resources that some policy names without a wildcard. */
+export function resourceChoices(policies: readonly CatalogPolicy[]): readonly string[] {
+  const patterns = policies.flatMap(({ resourceRules }) =>
+    resourceRules.flatMap(({ resources }) => resources),
+  )
+  return [...new Set(patterns.map(each => each.replace(/\/\*$/, '')))]
+    .filter(each => !each.includes('*'))
+    .sort()
+}

@@ -1,0 +1,77 @@
+import type { ViolationSummary } from '#shared/ipc/index.ts'
+import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
+import type { AuditRun } from '../audit/runs.ts'
+
+/** The latest audit, and the counts from all sources. */
+export interface PolicyResults {
+  readonly run: AuditRun | null
+  readonly summary: ViolationSummary | null
+}
+
+export interface Violations {
+  readonly groups: readonly { readonly binding?: string | undefined; readonly count: number }[]
+  readonly count: number
+  /** Some objects were not checked, so `count` is a minimum. */
+  readonly isPartial: boolean
+  /** False if the counts come only from reports and constraint status. */
+  readonly isAudited: boolean
+}
+
+/** An audit replays stored objects, so it cannot check deletions, subresources, Events or Leases. */
+export function canAudit({ tools, bindings, resourceRules }: CatalogPolicy): boolean {
+  return (
+    tools.includes('audit') &&
+    bindings.some(({ actions }) => actions.some(action => ['Deny', 'Warn', 'Audit'].includes(action))) &&
+    resourceRules.some(
+      ({ operations, resources }) =>
+        operations.some(operation => ['*', 'CREATE', 'UPDATE'].includes(operation)) &&
+        resources.some(resource => /^(?!events$|leases$)[^/]+(\/\*)?$/.test(resource)),
+    )
+  )
+}
+
+/** Whether the audit finished and checked the current version of the policy. */
+function isAudited(policy: CatalogPolicy, { run, summary }: PolicyResults): boolean {
+  if (run?.view?.state !== 'done' || run.endedAt === null || summary?.run !== run.view.run) return false
+  const { request, view } = run
+  if (request.draft !== undefined || request.policies?.includes(policy.name) === false) return false
+  return canAudit(policy) && (policy.changedAt ?? 0) <= run.endedAt - view.took
+}
+
+/** Null if the policy was not audited and no violations are reported. */
+export function violationsOf(
+  policy: CatalogPolicy,
+  results: PolicyResults | null,
+  constraint?: string,
+): Violations | null {
+  if (results?.summary == null) return null
+  const { run, summary } = results
+  const own = summary.counts.filter(
+    ({ kind, policy: name, namespace, binding = constraint }) =>
+      (constraint ?? binding) === binding &&
+      kind === policy.kind &&
+      name === policy.name &&
+      ['', policy.ref?.namespace].includes(namespace),
+  )
+  const audit = isAudited(policy, results) ? run?.view : null
+  const groups = own.map(({ binding, count, reported }) => ({ binding, count: audit ? count : reported }))
+  const count = groups.reduce((sum, group) => sum + group.count, 0)
+  if (!audit)
+    return count === 0
+      ? null
+      : {
+          groups,
+          count,
+          isAudited: false,
+          isPartial: summary.isLoading || summary.gaps.length > 0 || own.some(({ isCapped }) => isCapped),
+        }
+  const { totals, gaps } = policy.kind.endsWith('AdmissionPolicy') ? audit : (audit.engines ?? audit)
+  const missing = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
+  return { groups, count, isAudited: true, isPartial: missing > 0 || own.some(({ isPartial }) => isPartial) }
+}
+
+export function violationsText(violations: Violations | null): string {
+  if (violations === null) return 'Not audited'
+  const { count, isPartial } = violations
+  return isPartial ? (count === 0 ? 'Unknown' : `${count}+`) : String(count)
+}

@@ -1,0 +1,47 @@
+import { useState } from 'react'
+import { Select } from '#renderer/components/ui/index.ts'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { type AdmissionQuestion, addressOf, plainQuestion } from '#renderer/routing/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { DryRunButton } from './DryRunButton.tsx'
+import { TraceResult } from './TraceResult.tsx'
+import { useRequest } from './useRequest.ts'
+
+export interface AdmissionTabProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+}
+
+const operations = [
+  { id: 'UPDATE', label: 'update (unchanged)', detail: 'Against the current policies' },
+  { id: 'CREATE', label: 'create', detail: 'Without server-set fields' },
+  { id: 'DELETE', label: 'delete', detail: 'Nothing is deleted' },
+] as const
+
+/** The trace of an existing object, on the object's page. */
+export function AdmissionTab({ context, objectRef }: AdmissionTabProps) {
+  const [operation, setOperation] = useState<AdmissionQuestion['operation']>('UPDATE')
+  const question: AdmissionQuestion = {
+    ...plainQuestion,
+    ...objectRef,
+    operation,
+    object: { type: 'stored' },
+  }
+  const request = useRequest(context, question)
+  return (
+    <div className={viewStyles.view}>
+      <div className={viewStyles.toolbar}>
+        <Select
+          label="Operation"
+          options={operations}
+          value={operation}
+          onChange={id => setOperation(operations.find(each => each.id === id)?.id ?? 'UPDATE')}
+        />
+        <span className={viewStyles.gap} />
+        <a href={addressOf.trace(context, question)}>Open in Trace</a>
+        <DryRunButton context={context} request={request} />
+      </div>
+      <TraceResult context={context} request={request} subject={operation} text={null} />
+    </div>
+  )
+}

@@ -1,0 +1,38 @@
+import { Button } from '#renderer/components/ui/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { DryRunConsent } from './DryRunConsent.tsx'
+import type { RequestState } from './useRequest.ts'
+
+interface DryRunButtonProps {
+  readonly context: ContextId
+  readonly request: RequestState
+}
+
+/** Sends the request as a dry run. Hidden without an object, for connections, and for patches. */
+export function DryRunButton({ context, request: { resolved, state, dryRun } }: DryRunButtonProps) {
+  if (resolved.type !== 'question') return null
+  const { question, kind } = resolved
+  if (question.object.type === 'unknown' || question.operation === 'CONNECT' || question.isPatch) return null
+  return (
+    <>
+      <Button
+        look="primary"
+        // A disabled button loses the focus, so it stays enabled while the dry run is running.
+        isDisabled={state.view?.state !== 'traced' && !dryRun.isRunning}
+        onPress={dryRun.isRunning ? undefined : dryRun.run}
+      >
+        {dryRun.isRunning ? 'Running…' : dryRun.answer === null ? 'Dry run' : 'Run again'}
+      </Button>
+      {dryRun.needsConsent && (
+        <DryRunConsent
+          context={context}
+          question={question}
+          kind={kind?.kind ?? question.resource.resource}
+          hasPods={state.traced?.trace.pods !== undefined}
+          onAgree={dryRun.consent}
+          onClose={dryRun.decline}
+        />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react'
+import type { ExpressionTrace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './StepDetail.module.css'
+
+type Operands = NonNullable<TraceStep['evidence']>[number]['operands']
+
+interface ExpressionProps {
+  readonly expression: ExpressionTrace
+  /** For a failed expression: the operands to mark and list. */
+  readonly operands?: Operands | undefined
+}
+
+/** An evaluated expression with the values that determined its result. */
+export function Expression({ expression, operands }: ExpressionProps) {
+  const { field, source, result, cost, explanation } = expression
+  const values = new Set(operands?.map(({ start, end, value }) => `${source.slice(start, end)} = ${value}`))
+  return (
+    <div className={styles.expression}>
+      <p className={styles.caption}>
+        {visibleText(`${field}: ${resultText(result)}`)}
+        {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
+      </p>
+      <pre>{operands === undefined ? lines(explanation ?? source) : marked(source, operands)}</pre>
+      {values.size > 0 && <pre className={styles.values}>{[...values].map(visibleText).join('\n')}</pre>}
+    </div>
+  )
+}
+
+function lines(text: string): string {
+  return text.split('\n').map(visibleText).join('\n')
+}
+
+function marked(source: string, operands: Operands): ReactNode {
+  const parts: ReactNode[] = []
+  let position = 0
+  for (const { start, end } of operands) {
+    // Operands can be nested, as in `labels[key]`.
+    if (start < position) continue
+    parts.push(
+      lines(source.slice(position, start)),
+      <mark key={start}>{lines(source.slice(start, end))}</mark>,
+    )
+    position = end
+  }
+  return [...parts, lines(source.slice(position).trimEnd())]
+}
+
+function resultText(result: ExpressionTrace['result']): string {
+  if (result.type === 'value') return result.text
+  return result.type === 'error' ? `error (${result.message})` : `unknown (${result.why})`
+}

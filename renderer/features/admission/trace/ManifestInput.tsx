@@ -1,0 +1,57 @@
+import { EditorView } from '@codemirror/view'
+import { useEffect, useMemo, useRef } from 'react'
+import { YamlEditor } from '#renderer/components/yaml/index.ts'
+import { positionOf } from '#shared/manifest/place.ts'
+import type { FieldMark } from './fields.ts'
+import styles from './ObjectPane.module.css'
+
+export interface Manifest {
+  readonly text: string
+  readonly onChange: (text: string) => void
+  /** Why the text is not a valid object. */
+  readonly problem: { readonly line: number; readonly message: string } | null
+}
+
+interface ManifestInputProps {
+  readonly manifest: Manifest
+  readonly mark: FieldMark | undefined
+  /** Each new value above 0 moves the focus to the editor, and the cursor to the marked line. */
+  readonly focusCount: number
+}
+
+/** Longer manifests are not parsed in the page, so no field is marked in them. */
+const maxMarkedLength = 100_000
+const placeholder = 'Paste one object as YAML or JSON.\nOnly Dry run sends it to the cluster.'
+
+/** The editor for the traced manifest, with the syntax error or the offending field marked. */
+export function ManifestInput({
+  manifest: { text, onChange, problem },
+  mark,
+  focusCount,
+}: ManifestInputProps) {
+  const container = useRef<HTMLDivElement>(null)
+  const marked = useMemo(() => {
+    if (problem !== null || mark === undefined || text.length > maxMarkedLength) return problem
+    return { line: positionOf(text, 0, mark.path).line, message: mark.step.reason }
+  }, [text, problem, mark])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor must not follow the mark while the user types
+  useEffect(() => {
+    const editor = container.current && EditorView.findFromDOM(container.current)
+    if (focusCount === 0 || !editor) return
+    editor.focus()
+    const { doc } = editor.state
+    if (marked !== null && marked.line <= doc.lines)
+      editor.dispatch({ selection: { anchor: doc.line(marked.line).to }, scrollIntoView: true })
+  }, [focusCount])
+  return (
+    <div ref={container} className={styles.editor}>
+      <YamlEditor
+        label="Object YAML"
+        text={text}
+        onChange={onChange}
+        problem={marked}
+        placeholder={placeholder}
+      />
+    </div>
+  )
+}

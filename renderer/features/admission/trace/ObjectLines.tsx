@@ -1,0 +1,106 @@
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table take no focus
+
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { hanging, LineTable } from '#renderer/components/diff/LineTable.tsx'
+import { Button } from '#renderer/components/ui/index.ts'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { FieldMark } from './fields.ts'
+import styles from './ObjectLines.module.css'
+import { type DiffLine, foldLines, markedLines } from './objectDiff.ts'
+import { isPolicyOrWebhook, stepTitle } from './steps.ts'
+
+interface ObjectLinesProps {
+  readonly lines: readonly DiffLine[]
+  /** The object that the lines end with. */
+  readonly object: unknown
+  readonly steps: readonly TraceStep[]
+  readonly marks: readonly FieldMark[]
+  /** Highlights default values like other changes. */
+  readonly showsDefaults: boolean
+}
+
+const lineHeight = 20
+const signs = { same: ' ', added: '+', removed: '−' } as const
+
+/** An object as YAML, with its changes and offending fields labeled by step. Other lines are folded. */
+export function ObjectLines({ lines, object, steps, marks, showsDefaults }: ObjectLinesProps) {
+  const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
+  const container = useRef<HTMLDivElement>(null)
+  const marked = useMemo(() => markedLines(lines, object, marks), [lines, object, marks])
+  const rows = useMemo(() => {
+    const isNotable = (line: DiffLine, index: number): boolean => {
+      const step = steps[line.step ?? -1]
+      if (marked.has(index)) return true
+      if (step === undefined) return false
+      return showsDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
+    }
+    return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
+      type === 'fold' && !opened.has(from)
+        ? [{ index: from, folded: to - from }]
+        : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, folded: 0 })),
+    )
+  }, [lines, steps, marked, opened, showsDefaults])
+  const [firstMark] = marked.keys()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
+  useEffect(() => {
+    const table = container.current?.querySelector('[role=table]')
+    const row = rows.findIndex(({ index }) => index === firstMark)
+    if (table && row >= 0) table.scrollTop = (row + 1) * lineHeight - table.clientHeight / 2
+  }, [firstMark])
+  return (
+    <div ref={container} className={styles.lines}>
+      <LineTable label="Object changes" count={rows.length}>
+        {row => {
+          const { index = 0, folded = 0 } = rows[row] ?? {}
+          const line = lines[index]
+          if (line === undefined || folded > 0)
+            return (
+              <span role="cell" className={styles.fold}>
+                <Button look="quiet" onPress={() => setOpened(new Set(opened).add(index))}>
+                  {`… ${folded} more lines`}
+                </Button>
+              </span>
+            )
+          const step = steps[line.step ?? -1]
+          const previous = rows[row - 1]?.folded === 0 ? lines[index - 1] : undefined
+          const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
+          const mark = marked.get(index)
+          const isDefault = step?.phase === 'schema' && !showsDefaults && line.kind === 'added'
+          const label = mark?.label ?? (step !== undefined && isFirst ? authorOf(step, line) : '')
+          const look = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.look
+          return <Line line={line} look={look} label={label} />
+        }}
+      </LineTable>
+    </div>
+  )
+}
+
+function authorOf(step: TraceStep, { kind }: DiffLine): string {
+  if (step.phase === 'schema') return kind === 'added' ? 'default' : 'schema'
+  return step.change?.among?.join(' or ') ?? stepTitle(step)
+}
+
+interface LineProps {
+  readonly line: DiffLine
+  readonly look: string
+  readonly label: string
+}
+
+function Line({ line: { kind, text }, look, label }: LineProps) {
+  return (
+    <span role="presentation" className={styles.line} data-look={look}>
+      <span role="cell" className={styles.sign}>
+        <span aria-hidden="true">{look === 'denied' ? '■' : look === 'warned' ? '▲' : signs[kind]}</span>
+        <span className="visually-hidden">{look === 'same' ? '' : look}</span>
+      </span>
+      <span role="cell" className={styles.text} style={hanging(text)}>
+        {visibleText(text)}
+      </span>
+      <span role="cell" className={styles.label} title={visibleText(label)}>
+        {visibleText(label)}
+      </span>
+    </span>
+  )
+}

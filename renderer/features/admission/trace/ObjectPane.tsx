@@ -1,0 +1,92 @@
+import { lazy, Suspense, useMemo } from 'react'
+import { Button } from '#renderer/components/ui/index.ts'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import { textAt, visibleText } from '#shared/kube/index.ts'
+import type { FieldMark } from './fields.ts'
+import type { Manifest } from './ManifestInput.tsx'
+import { ObjectLines } from './ObjectLines.tsx'
+import styles from './ObjectPane.module.css'
+import { changingSteps, linesOfStep, linesOfTrace } from './objectDiff.ts'
+import { stepTitle } from './steps.ts'
+
+const ManifestInput = lazy(async () => ({ default: (await import('./ManifestInput.tsx')).ManifestInput }))
+
+interface ObjectPaneProps {
+  /** Null while no object has been traced. */
+  readonly trace: Trace | null
+  /** Only a kind is selected. */
+  readonly isKindOnly: boolean
+  /** If this step changed the object, only its changes are shown. */
+  readonly selected: number | null
+  readonly marks: readonly FieldMark[]
+  /** Null if the object is read from the cluster. */
+  readonly manifest: Manifest | null
+  readonly manifestMark: FieldMark | undefined
+  readonly isEditing: boolean
+  readonly focusCount: number
+  readonly onEdit: (isEditing: boolean) => void
+}
+
+/** The object after mutation, or the editor for its manifest. */
+export function ObjectPane(props: ObjectPaneProps) {
+  const { trace, selected, marks, manifest, manifestMark, isEditing, focusCount, onEdit } = props
+  const step = selected === null ? undefined : trace?.steps[selected]
+  const showsEditor = manifest !== null && isEditing
+  const kind = textAt(trace?.objects.at(-1), 'kind')
+  const resultTitle = step?.change
+    ? `Changes by ${stepTitle(step)}`
+    : kind
+      ? `${kind} after mutation`
+      : 'Object'
+  return (
+    <section className={styles.pane} aria-label="Object">
+      <div className={styles.head}>
+        <h3 className={styles.title}>{showsEditor ? 'Manifest' : visibleText(resultTitle)}</h3>
+        {manifest !== null && !(isEditing && trace === null) && (
+          <Button onPress={() => onEdit(!isEditing)}>{isEditing ? 'Show result' : 'Edit manifest'}</Button>
+        )}
+      </div>
+      {showsEditor ? (
+        <Suspense fallback={null}>
+          <ManifestInput manifest={manifest} mark={manifestMark} focusCount={focusCount} />
+        </Suspense>
+      ) : trace?.objects.some(object => object !== null) ? (
+        <Changes trace={trace} only={step?.change ? selected : null} marks={marks} />
+      ) : (
+        <p className={styles.empty}>
+          {trace === null
+            ? props.isKindOnly && 'To trace an object, select it in the Name menu.'
+            : 'This request has no object. Policies and webhooks see the existing object as oldObject.'}
+        </p>
+      )}
+    </section>
+  )
+}
+
+interface ChangesProps {
+  readonly trace: Trace
+  readonly only: number | null
+  readonly marks: readonly FieldMark[]
+}
+
+const noMarks: readonly FieldMark[] = []
+
+function Changes({ trace: { objects, steps }, only, marks }: ChangesProps) {
+  const { lines, object } = useMemo(() => {
+    const changes = changingSteps(steps)
+    const change = changes.find(({ index }) => index === only)
+    return change === undefined
+      ? { lines: linesOfTrace(objects, changes), object: objects[changes.at(-1)?.after ?? 0] }
+      : { lines: linesOfStep(objects, change), object: objects[change.after] }
+  }, [objects, steps, only])
+  return (
+    <ObjectLines
+      key={only}
+      lines={lines}
+      object={object}
+      steps={steps}
+      marks={only === null ? marks : noMarks}
+      showsDefaults={only !== null}
+    />
+  )
+}

@@ -1,0 +1,71 @@
+import { useState } from 'react'
+import { SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { AdmissionQuestion } from '#renderer/routing/index.ts'
+import type { TraceQuestion } from '#shared/ipc/index.ts'
+import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
+
+export interface ObjectSelectProps {
+  readonly question: AdmissionQuestion
+  readonly onChange: (part: Partial<AdmissionQuestion>) => void
+}
+
+const sources = [
+  { id: 'text', label: 'YAML' },
+  { id: 'stored', label: 'existing' },
+] as const
+
+/** Selects the source of the object: a manifest or the cluster. */
+export function ObjectSelect({ question, onChange }: ObjectSelectProps) {
+  const choose = (id: string) => {
+    if (id === 'stored') onChange({ object: { type: 'stored' } })
+    else onChange({ object: { type: 'text', text: '' }, name: '' })
+  }
+  return (
+    <Select
+      label="Object"
+      options={sources}
+      value={question.object.type === 'stored' ? 'stored' : 'text'}
+      onChange={choose}
+    />
+  )
+}
+
+export interface NameSelectProps extends ObjectSelectProps {
+  readonly context: ContextId
+  readonly kind: ResourceInfo | null
+  readonly asked: TraceQuestion | null
+}
+
+const maxHits = 60
+
+/** Selects an existing object. Offers matching names, and accepts any other name. */
+export function NameSelect({ context, kind, asked, question, onChange }: NameSelectProps) {
+  const [text, setText] = useState('')
+  const namespace = asked?.namespace ?? question.namespace
+  const params = kind && {
+    text: text.slice(0, 253),
+    limit: maxHits,
+    context,
+    namespaces: namespace === '' || !kind.namespaced ? [] : [namespace],
+    kind: { group: kind.group, kind: kind.kind },
+  }
+  const { value } = useStream('search.objects', text.trim().length < 2 ? null : params, {
+    updateWith: 'text',
+  })
+  const names = [...new Set(value?.hits.filter(hit => hit.resource !== null).map(({ name }) => name))]
+  return (
+    <SearchSelect
+      label="Name"
+      options={names.map(name => ({ id: name, label: name }))}
+      value={question.name}
+      noneText="choose"
+      onChange={name => onChange({ name })}
+      onText={setText}
+      allowsOthers
+      note={
+        namespace === '' ? undefined : `Type at least two characters to search in namespace ${namespace}.`
+      }
+    />
+  )
+}

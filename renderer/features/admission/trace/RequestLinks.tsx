@@ -1,0 +1,29 @@
+import { useDiscovery } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { type RuleShape, ruleRequests } from './ruleRequests.ts'
+
+export interface RequestLinksProps {
+  readonly context: ContextId
+  readonly rules: readonly RuleShape[]
+}
+
+const maxLinks = 3
+
+/** Links to the traces of requests that match the rules. */
+export function RequestLinks({ context, rules }: RequestLinksProps) {
+  const requests = ruleRequests(rules, useDiscovery(context), maxLinks)
+  if (requests.length === 0) return <a href={addressOf.trace(context)}>Select a kind</a>
+  return requests.map(({ operation, info, subresource }, at) => {
+    const resource = { group: info.group, version: info.version, resource: info.resource }
+    const what = subresource === '' ? info.resource : `${info.resource}/${subresource}`
+    return (
+      <span key={`${info.group} ${what}`}>
+        {at > 0 && ', '}
+        <a href={addressOf.trace(context, { operation, resource, subresource })}>
+          {`${operation.toLowerCase()} ${what}`}
+        </a>
+      </span>
+    )
+  })
+}

@@ -1,0 +1,34 @@
+import { type ReactNode, useState } from 'react'
+import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { Button, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import type { RequestState } from './useRequest.ts'
+
+interface SaveTestButtonProps {
+  readonly context: ContextId
+  readonly request: RequestState
+}
+
+/** Saves the request for `gatehouse test`. Hidden for requests that a PolicyTest cannot express. */
+export function SaveTestButton({ context, request: { resolved, state } }: SaveTestButtonProps): ReactNode {
+  const [isSaving, setSaving] = useState(false)
+  if (resolved.type !== 'question') return null
+  const { question } = resolved
+  if (question.object.type === 'unknown' || question.operation === 'CONNECT' || question.subresource !== '')
+    return null
+  return (
+    <>
+      <Button isDisabled={state.view?.state !== 'traced'} onPress={() => setSaving(true)}>
+        Save as test
+      </Button>
+      {isSaving && (
+        <SaveInFolder
+          title="Save as test"
+          {...savingInFolder(folder => engine.call('admission.saveTest', { context, question, folder }))}
+          onClose={() => setSaving(false)}
+        />
+      )}
+    </>
+  )
+}

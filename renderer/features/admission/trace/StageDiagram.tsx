@@ -1,0 +1,34 @@
+import { MeaningMark } from '#renderer/components/ui/index.ts'
+import styles from './StageDiagram.module.css'
+import type { Stage, StageId } from './stages.ts'
+
+interface StageDiagramProps {
+  readonly stages: readonly Stage[]
+  readonly selected: StageId | null
+  readonly onSelect: (stage: StageId | null) => void
+}
+
+/** The stages from left to right. Each is a toggle that limits the step list to that stage. */
+export function StageDiagram({ stages, selected, onSelect }: StageDiagramProps) {
+  return (
+    <ol className={styles.stages} aria-label="Stages">
+      {stages.map(({ id, title, meaning, summary }) => (
+        <li key={id}>
+          <button
+            type="button"
+            className={styles.stage}
+            data-meaning={meaning}
+            aria-pressed={id === selected}
+            onClick={() => onSelect(id === selected ? null : id)}
+          >
+            <strong>{title}</strong>{' '}
+            <span className={styles.summary}>
+              {meaning !== null && <MeaningMark meaning={meaning} />}
+              {summary}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}

@@ -1,0 +1,113 @@
+import type { ReactNode } from 'react'
+import { statusLook, useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { Chip, DefinitionList } from '#renderer/components/ui/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { ComparedStep } from './comparison.ts'
+import { Expression } from './Expression.tsx'
+import styles from './StepDetail.module.css'
+import { accessSource, outcomeLabel, statusText } from './steps.ts'
+import { type StepLinks, stepAddress } from './stepTarget.ts'
+
+interface StepDetailProps {
+  readonly compared: ComparedStep
+  readonly links: StepLinks
+  /** Shown after the expressions. */
+  readonly children?: ReactNode
+}
+
+/** The evidence for a step's result. If expressions failed, the others are folded. */
+export function StepDetail({ compared: { step, predicted, differs }, links, children }: StepDetailProps) {
+  const { expressions = [], evidence = [], branches = [], status } = step
+  const failed = expressions.filter(({ field }) => evidence.some(each => each.field === field))
+  const list = (shown: typeof expressions) =>
+    shown.map((expression, index) => (
+      <Expression
+        // biome-ignore lint/suspicious/noArrayIndexKey: one field can be evaluated twice
+        key={index}
+        expression={expression}
+        operands={evidence.find(({ field }) => field === expression.field)?.operands}
+      />
+    ))
+  const outcomes = branches.map(({ when, then }) => ({ term: when, description: visibleText(then) }))
+  return (
+    <section className={styles.detail} aria-label="Selected step">
+      {differs && (
+        <p>
+          {predicted === null
+            ? 'This result was not predicted.'
+            : `Predicted: ${outcomeLabel(predicted)}. ${visibleText(predicted.reason)}`}
+        </p>
+      )}
+      {list(failed.length > 0 ? failed : expressions)}
+      {children}
+      <DefinitionList items={[...factsOf(step, links), ...outcomes]} />
+      {step.webhook !== undefined && <WebhookHealth context={links.context} step={step} />}
+      {status !== undefined && (
+        <details>
+          <summary>{visibleText(`Response: ${statusText(status)}`)}</summary>
+          {visibleText(status.message)}
+        </details>
+      )}
+      {failed.length > 0 && failed.length < expressions.length && (
+        <details>
+          <summary>Other expressions</summary>
+          {list(expressions.filter(expression => !failed.includes(expression)))}
+        </details>
+      )}
+    </section>
+  )
+}
+
+function factsOf(step: TraceStep, links: StepLinks) {
+  const { timeoutSeconds, binding, actions = [], origin } = step
+  const isGenerated = origin !== undefined && origin.kind !== step.kind
+  const isFailureRelevant = step.webhook !== undefined || step.outcome === 'error'
+  const facts: readonly (readonly [string, ReactNode])[] = [
+    [
+      'Result',
+      step.certainty === 'unknown' ? outcomeLabel(step) : `${outcomeLabel(step)} (${step.certainty})`,
+    ],
+    ['Policy', origin && `${origin.kind} ${[origin.namespace, origin.name].filter(Boolean).join('/')}`],
+    ['Enforced by', isGenerated && `${step.kind} ${step.name} (generated)`],
+    ['Actions', origin && actions.join(', ')],
+    [
+      'Binding',
+      origin === undefined && binding && (
+        <>
+          <a href={stepAddress(step, links)}>{visibleText(binding)}</a>
+          {actions.length > 0 && visibleText(` (${actions.join(', ')})`)}
+        </>
+      ),
+    ],
+    ['Parameter', step.param],
+    ['Configuration', step.webhook && step.name],
+    ['User', step.access?.user],
+    ['Source', accessSource(step)],
+    ['Rule', step.expressions?.some(({ field }) => field === step.field) ? '' : step.field],
+    ['Matched as', step.matchedAs],
+    ['failurePolicy', isFailureRelevant && step.failurePolicy],
+    ['Timeout', timeoutSeconds && `${timeoutSeconds} s`],
+  ]
+  return facts.flatMap(([term, value]) =>
+    value ? [{ term, description: typeof value === 'string' ? visibleText(value) : value }] : [],
+  )
+}
+
+function WebhookHealth({ context, step }: { readonly context: ContextId; readonly step: TraceStep }) {
+  const entry = useStream('admission.webhooks', { context }).value?.webhooks.find(
+    ({ webhook }) =>
+      step.phase.startsWith(webhook.phase) &&
+      webhook.configuration === step.name &&
+      webhook.name === step.webhook,
+  )
+  const health = useWebhookStatuses(context).get(entry?.id ?? '')
+  if (health === undefined) return null
+  const { meaning, label } = statusLook(health)
+  return (
+    <p className={styles.line}>
+      <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}
+    </p>
+  )
+}

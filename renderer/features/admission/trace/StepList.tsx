@@ -1,0 +1,113 @@
+import { type KeyboardEvent, type ReactNode, useRef } from 'react'
+import { stepTo } from '#renderer/components/matrix/rowKeys.ts'
+import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { navigate } from '#renderer/routing/index.ts'
+import type { ComparedStep } from './comparison.ts'
+import { Fold } from './Fold.tsx'
+import styles from './StepList.module.css'
+import { StepRow } from './StepRow.tsx'
+import { groupRules, type StepGroup } from './stepGroups.ts'
+import type { StepLinks } from './stepTarget.ts'
+
+interface StepListProps {
+  readonly groups: readonly StepGroup[]
+  readonly links: StepLinks
+  /** Index of the expanded step. */
+  readonly selected: number | null
+  readonly onSelect: (index: number | null) => void
+  readonly renderDetail: (step: ComparedStep) => ReactNode
+  /** Shown after the groups. */
+  readonly children: ReactNode
+}
+
+/** The steps of a trace. Row keys move through steps and folds, and expand the step that they reach. */
+export function StepList({ groups, links, selected, onSelect, renderDetail, children }: StepListProps) {
+  const current = useRef<HTMLElement | null>(null)
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    const rows = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')]
+    const position = current.current === null ? -1 : rows.indexOf(current.current)
+    const command = commandOf(event)
+    const next = rows[stepTo(command, position, rows.length) ?? -1]
+    const isOnRow = event.target === rows[position]
+    const href =
+      isOnRow && rows[position]?.dataset.row && rows[position].parentElement?.querySelector('a')?.hash
+    if (next !== undefined) {
+      next.focus()
+      if (next.dataset.row) onSelect(Number(next.dataset.row))
+    } else if (command === 'Enter' && href) navigate(href)
+    else if (command === 'Escape' && selected !== null) {
+      current.current?.focus()
+      onSelect(null)
+    } else return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <section
+      className={styles.list}
+      aria-label="Steps"
+      tabIndex={-1}
+      {...takesRowKeys}
+      onKeyDown={onKeyDown}
+      onFocus={({ target, currentTarget }) => {
+        if (target === currentTarget) current.current?.focus({ preventScroll: true })
+        else if (target.dataset.row !== undefined) current.current = target
+      }}
+    >
+      {groups.map(group => (
+        <Group key={group.id} group={group} list={{ links, selected, onSelect, renderDetail }} />
+      ))}
+      {children}
+    </section>
+  )
+}
+
+interface GroupProps {
+  readonly group: StepGroup
+  readonly list: Omit<StepListProps, 'groups' | 'children'>
+  /** The group lists the rules behind a webhook, and has no heading. */
+  readonly isNested?: boolean
+}
+
+function Group({ group: { title, isFolded, steps }, list, isNested = false }: GroupProps): ReactNode {
+  const { links, selected, onSelect, renderDetail } = list
+  const contentOf = (step: ComparedStep): ReactNode => {
+    const detail = step.index === selected && renderDetail(step)
+    if (!step.children?.length) return detail
+    return (
+      <>
+        {detail}
+        <div className={styles.rules}>
+          {groupRules(step.children).map(rules => (
+            <Group key={rules.id} group={rules} list={list} isNested />
+          ))}
+        </div>
+      </>
+    )
+  }
+  const rows = (
+    <ul aria-label={title}>
+      {steps.map(step => (
+        <StepRow
+          key={step.index}
+          compared={step}
+          links={links}
+          isExpanded={step.index === selected}
+          isFirst={step === steps[0]}
+          onSelect={onSelect}
+        >
+          {contentOf(step)}
+        </StepRow>
+      ))}
+    </ul>
+  )
+  if (isFolded) return <Fold title={title}>{rows}</Fold>
+  if (isNested) return rows
+  return (
+    <div className={styles.group}>
+      <h3 className={styles.title}>{title}</h3>
+      {rows}
+    </div>
+  )
+}

@@ -1,0 +1,26 @@
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { isPolicyOrWebhook, stepTitle } from './steps.ts'
+import { type StepLinks, stepAddress } from './stepTarget.ts'
+
+interface StepNameProps {
+  readonly step: TraceStep
+  readonly links: StepLinks
+  readonly tabIndex?: number
+}
+
+/** A step's name as a link. A built-in step is followed by a link to its role, quota or namespace. */
+export function StepName({ step, links, tabIndex }: StepNameProps) {
+  const href = stepAddress(step, links)
+  const title = visibleText(stepTitle(step))
+  if (href === undefined) return title
+  const isOwnLink = isPolicyOrWebhook(step)
+  return (
+    <>
+      {!isOwnLink && `${title} `}
+      <a href={href} tabIndex={tabIndex}>
+        {isOwnLink ? title : visibleText(step.name)}
+      </a>
+    </>
+  )
+}

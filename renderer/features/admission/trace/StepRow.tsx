@@ -1,0 +1,63 @@
+import { memo, type ReactNode } from 'react'
+import { Chip, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { ComparedStep } from './comparison.ts'
+import styles from './StepList.module.css'
+import { StepName } from './StepName.tsx'
+import { oneLineReason, outcomeLabel, stateMeanings, stepState, stepTitle } from './steps.ts'
+import type { StepLinks } from './stepTarget.ts'
+
+interface StepRowProps {
+  readonly compared: ComparedStep
+  readonly links: StepLinks
+  readonly isExpanded: boolean
+  /** Tab stops at the first row of a list and at the expanded row. The row keys reach the others. */
+  readonly isFirst: boolean
+  /** Called with the step's index to expand it, and with null to collapse it. */
+  readonly onSelect: (index: number | null) => void
+  /** Shown below the row: its detail, or a list of child rows. */
+  readonly children?: ReactNode
+}
+
+/** A collapsed row shows one line, so longer reasons are cut before layout. */
+const maxCollapsedLength = 300
+
+/** One step, as a list item. */
+export const StepRow = memo(function StepRow({
+  compared,
+  links,
+  isExpanded,
+  isFirst,
+  onSelect,
+  children,
+}: StepRowProps) {
+  const { index, step, differs } = compared
+  const meaning = stateMeanings[stepState(step)]
+  return (
+    <li>
+      <div className={styles.row}>
+        <button
+          type="button"
+          className={styles.toggle}
+          data-row={index}
+          tabIndex={isExpanded || isFirst ? 0 : -1}
+          aria-label={`${visibleText(stepTitle(step))}: ${outcomeLabel(step)}`}
+          aria-expanded={isExpanded}
+          onClick={() => onSelect(isExpanded ? null : index)}
+        >
+          <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
+          {meaning !== null && <MeaningMark meaning={meaning} />}
+        </button>
+        <span className={isExpanded ? styles.fullText : styles.text}>
+          <strong className={styles.name}>
+            <StepName step={step} links={links} tabIndex={isExpanded ? 0 : -1} />
+          </strong>
+          {step.round > 0 && ' (reinvoked)'}{' '}
+          {visibleText(oneLineReason(step).slice(0, isExpanded ? undefined : maxCollapsedLength))}
+        </span>
+        {differs && <Chip meaning="warning">differs</Chip>}
+      </div>
+      {children}
+    </li>
+  )
+})

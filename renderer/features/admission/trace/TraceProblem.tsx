@@ -1,0 +1,43 @@
+import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import type { TraceView } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { ResolvedRequest } from './resolveRequest.ts'
+import type { RequestState } from './useRequest.ts'
+
+/** Shown instead of the steps while there is no trace: an error or the loading progress. */
+export function TraceProblem({ request: { resolved, state } }: { readonly request: RequestState }) {
+  const { view, error } = state
+  const isSlow = useLater(200)
+  if (error !== null)
+    return (
+      <EmptyState
+        meaning="bad"
+        title="Could not trace the request"
+        detail={error.message}
+        causes={error.causes}
+      />
+    )
+  if (view?.state === 'invalid')
+    return (
+      <EmptyState
+        meaning="warning"
+        title="Invalid request"
+        detail={invalidMessage(resolved, view)}
+        causes={view.error.causes}
+      />
+    )
+  const progress = view?.state === 'reading' ? `: ${view.done} of ${view.wanted}` : '…'
+  return isSlow ? <EmptyState title={`Loading admission configuration${progress}`} /> : null
+}
+
+/** What is wrong with the manifest, and where. */
+export function invalidMessage(
+  resolved: ResolvedRequest,
+  { error, field, line, column }: Extract<TraceView, { readonly state: 'invalid' }>,
+): string {
+  // Without a known kind the request used a placeholder, so a kind mismatch would name the wrong kind.
+  const kindError = resolved.type === 'question' ? resolved.lacksKind : undefined
+  if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return visibleText(kindError)
+  if (line === undefined) return error.message
+  return `${error.message} Line ${line}${column === undefined ? '' : `, column ${column}`}.`
+}

@@ -1,0 +1,163 @@
+import { useCallback, useMemo, useState } from 'react'
+import { Banner, Button, SplitPane } from '#renderer/components/ui/index.ts'
+import { type ContextId, formatPath, visibleText } from '#shared/kube/index.ts'
+import type { FieldMark } from './fields.ts'
+import type { Manifest } from './ManifestInput.tsx'
+import { ObjectPane } from './ObjectPane.tsx'
+import { StageDiagram } from './StageDiagram.tsx'
+import { StepDetail } from './StepDetail.tsx'
+import { StepList } from './StepList.tsx'
+import { TraceNotes } from './TraceNotes.tsx'
+import { invalidMessage, TraceProblem } from './TraceProblem.tsx'
+import styles from './TraceResult.module.css'
+import { usePaste } from './usePaste.ts'
+import type { RequestState } from './useRequest.ts'
+import { useTraceModel } from './useTraceModel.ts'
+import { VerdictBanner } from './VerdictBanner.tsx'
+import { WorkloadTabs } from './WorkloadTabs.tsx'
+
+interface TraceResultProps {
+  readonly context: ContextId
+  readonly request: RequestState
+  /** Identifies the traced object. The selection is reset when it changes. */
+  readonly subject: string
+  /** Null if the object is read from the cluster. */
+  readonly text: string | null
+  /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
+  readonly onText?: (text: string) => void
+}
+
+/** A trace: the verdict, the stages, and the steps beside the object. */
+export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
+  const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
+  const model = useTraceModel(request, subject)
+  const { verdict, shown, isPod, selected, selectStep, manifestMarks } = model
+  const editor = useManifestEditor(request, text, onText)
+  const { setEditing } = editor
+  const namespace = state.traced?.question.namespace ?? ''
+  const links = useMemo(() => ({ context, discovery, namespace }), [context, discovery, namespace])
+  const onSelect = useCallback(
+    (index: number | null) => {
+      selectStep(index)
+      if (shown?.steps[index ?? -1]?.change !== undefined) setEditing(false)
+    },
+    [selectStep, shown, setEditing],
+  )
+  const invalid = state.view?.state === 'invalid' ? state.view : null
+  const steps = shown !== null && (
+    <StepList
+      groups={model.groups}
+      links={links}
+      selected={selected}
+      onSelect={onSelect}
+      renderDetail={compared => (
+        <StepDetail compared={compared} links={links}>
+          <FieldList
+            marks={manifestMarks.filter(({ step }) => step === compared.step)}
+            onEdit={editor.manifest === null ? undefined : () => editor.edit(true)}
+          />
+        </StepDetail>
+      )}
+    >
+      <TraceNotes trace={shown} differences={dryRun.answer?.differences ?? []} />
+    </StepList>
+  )
+  return (
+    <div className={styles.result}>
+      {trace !== null && invalid !== null && (
+        <Banner meaning="warning">{`${invalidMessage(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
+      )}
+      {trace !== null && verdict !== null && (
+        <div
+          className={styles.summary}
+          data-outdated={invalid !== null}
+          aria-busy={state.isOutdated && invalid === null}
+        >
+          <VerdictBanner verdict={verdict} request={request} links={links} />
+          {trace.pods !== undefined && (
+            <WorkloadTabs
+              kind={model.kind}
+              trace={trace}
+              pods={trace.pods}
+              isPod={isPod}
+              onSelect={model.selectTab}
+            />
+          )}
+          <StageDiagram stages={model.stages} selected={model.stage} onSelect={model.selectStage} />
+        </div>
+      )}
+      <div className={styles.panes}>
+        <SplitPane
+          direction="columns"
+          label="Resize object pane"
+          share={46}
+          first={steps || <TraceProblem request={request} />}
+          second={
+            <ObjectPane
+              trace={isKindOnly ? null : shown}
+              isKindOnly={isKindOnly}
+              selected={selected}
+              marks={model.marks}
+              manifest={editor.manifest}
+              manifestMark={manifestMarks[0]}
+              isEditing={editor.isEditing}
+              focusCount={editor.focusCount}
+              onEdit={editor.edit}
+            />
+          }
+        />
+      </div>
+    </div>
+  )
+}
+
+/** The editor opens for an empty or invalid manifest, and stays open after typing or pasting. */
+function useManifestEditor(
+  { state: { view } }: RequestState,
+  text: string | null,
+  onText?: (text: string) => void,
+) {
+  const [isOpen, setEditing] = useState(false)
+  const [focusCount, setFocusCount] = useState(0)
+  const isEmpty = text?.trim() === ''
+  const isEditing = isOpen || isEmpty || view?.state === 'invalid'
+  const edit = (open: boolean) => {
+    setEditing(open)
+    setFocusCount(count => (open ? count + 1 : 0))
+  }
+  const paste = (pasted: string) => {
+    onText?.(pasted)
+    edit(true)
+  }
+  usePaste(onText === undefined ? null : { isEmpty, onPaste: paste })
+  const problem = useMemo(
+    () =>
+      view?.state === 'invalid' && view.line !== undefined
+        ? { line: view.line, message: view.error.message }
+        : null,
+    [view],
+  )
+  const onChange = (typed: string) => {
+    setEditing(true)
+    onText?.(typed)
+  }
+  const manifest: Manifest | null = text === null ? null : { text, onChange, problem }
+  return { manifest, isEditing, focusCount, edit, setEditing }
+}
+
+/** The offending fields, as paths in the submitted object. */
+function FieldList({
+  marks,
+  onEdit,
+}: {
+  readonly marks: readonly FieldMark[]
+  readonly onEdit: (() => void) | undefined
+}) {
+  if (marks.length === 0) return null
+  return (
+    <p className={styles.fields}>
+      <code>{visibleText([...new Set(marks.map(({ path }) => formatPath(path)))].join(', '))}</code>
+      {onEdit !== undefined && <Button onPress={onEdit}>Edit field</Button>}
+    </p>
+  )
+}

@@ -1,0 +1,68 @@
+import { Banner } from '#renderer/components/ui/index.ts'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { type AdmissionQuestion, addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { DryRunButton } from './DryRunButton.tsx'
+import { namedObject } from './namedObject.ts'
+import { RequestBar } from './RequestBar.tsx'
+import { kindOf } from './resolveRequest.ts'
+import { SaveTestButton } from './SaveTestButton.tsx'
+import { TraceResult } from './TraceResult.tsx'
+import { useRequest } from './useRequest.ts'
+
+interface TraceViewProps {
+  readonly context: ContextId
+  readonly question: AdmissionQuestion
+}
+
+const pods = { group: '', version: 'v1', resource: 'pods' }
+
+/** Traces an object through admission. Without an object, shows which policies and webhooks match a kind. */
+export function TraceView({ context, question }: TraceViewProps) {
+  const { object, resource, namespace, name } = question
+  const text = object.type === 'stored' ? null : object.type === 'text' ? object.text : ''
+  const hasObject = text === null ? name !== '' && resource !== null : text.trim() !== ''
+  const request = useRequest(
+    context,
+    hasObject ? question : { ...question, resource: resource ?? pods, name: '', object: { type: 'unknown' } },
+  )
+  const { discovery, resolved } = request
+  const change = (part: Partial<AdmissionQuestion>, replace = false) => {
+    const next = { ...question, ...part, isTextAway: false }
+    const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
+    navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
+  }
+  // Typing replaces the history entry.
+  const onText = (next: string) =>
+    change({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
+  const isResolved = resolved.type === 'question'
+  return (
+    <div className={viewStyles.view}>
+      <RequestBar
+        context={context}
+        discovery={discovery}
+        question={question}
+        asked={isResolved && resolved.lacksKind === undefined ? resolved.question : null}
+        kind={isResolved ? resolved.kind : kindOf(discovery, resource)}
+        onChange={change}
+        hasObject
+      >
+        <SaveTestButton context={context} request={request} />
+        <DryRunButton context={context} request={request} />
+      </RequestBar>
+      {question.isTextAway && (
+        <Banner meaning="unknown">
+          This link does not include the object’s YAML, because the YAML is too long or contains a Secret.
+          Paste the YAML again.
+        </Banner>
+      )}
+      <TraceResult
+        context={context}
+        request={request}
+        subject={JSON.stringify(text ? namedObject(text) : [resource, namespace, name])}
+        text={text}
+        onText={onText}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,44 @@
+import type { KeyboardEvent } from 'react'
+import { MeaningMark } from '#renderer/components/ui/index.ts'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './TraceResult.module.css'
+import { ownVerdict } from './verdict.ts'
+
+interface WorkloadTabsProps {
+  readonly kind: string
+  readonly trace: Trace
+  readonly pods: Trace
+  readonly isPod: boolean
+  readonly onSelect: (isPod: boolean) => void
+}
+
+/** Switches between a workload and its Pod. The tabs have no panels, so that the editor stays mounted. */
+export function WorkloadTabs({ kind, trace, pods, isPod, onSelect }: WorkloadTabsProps) {
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
+    event.preventDefault()
+    event.stopPropagation()
+    onSelect(!isPod)
+    event.currentTarget.querySelector<HTMLElement>('[aria-selected=false]')?.focus()
+  }
+  const tab = (title: string, own: Trace, pod: boolean) => (
+    <button
+      type="button"
+      role="tab"
+      className={styles.tab}
+      aria-selected={pod === isPod}
+      tabIndex={pod === isPod ? 0 : -1}
+      onClick={() => onSelect(pod)}
+    >
+      {visibleText(title)}
+      <MeaningMark meaning={ownVerdict(own, title).meaning} />
+    </button>
+  )
+  return (
+    <div className={styles.tabs} role="tablist" aria-label="Traced request" onKeyDown={onKeyDown}>
+      {tab(kind, trace, false)}
+      {tab('Pod', pods, true)}
+    </div>
+  )
+}

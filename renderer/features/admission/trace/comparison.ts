@@ -1,0 +1,70 @@
+import { withChildren } from '#shared/admission/trace/children.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+
+/** A step with its prediction. */
+export interface ComparedStep {
+  readonly index: number
+  readonly step: TraceStep
+  /** Null before a dry run, and for a step that was not predicted. */
+  readonly predicted: TraceStep | null
+  /** The dry run contradicts the prediction. */
+  readonly differs: boolean
+  /** The rules behind an engine's webhook. Their indexes follow those of the trace's steps. */
+  readonly children?: readonly ComparedStep[]
+}
+
+/**
+ * Pairs steps with their predictions.
+ * @param predicted null before a dry run
+ */
+export function comparedSteps(
+  shown: readonly TraceStep[],
+  predicted: readonly TraceStep[] | null,
+): readonly ComparedStep[] {
+  const byKey = new Map(predicted?.map(step => [stepKey(step), step]))
+  const compare = (index: number, step: TraceStep, before: TraceStep | null): ComparedStep => {
+    const differs = predicted !== null && step.certainty === 'observed' && contradicts(before, step)
+    return { index, step, predicted: before, differs }
+  }
+  let nextIndex = shown.length
+  return shown.map((step, index) => {
+    const before = byKey.get(stepKey(step)) ?? null
+    const children = step.children?.map((child, at) =>
+      compare(nextIndex++, child, before?.children?.[at] ?? null),
+    )
+    return { ...compare(index, step, before), ...(children && { children }) }
+  })
+}
+
+/** The steps and then their children, so that each is at its `index`. */
+export function flattenSteps(steps: readonly ComparedStep[]): readonly ComparedStep[] {
+  return [...steps, ...steps.flatMap(({ children = [] }) => children)]
+}
+
+/** Identifies a step across traces. */
+export function stepKey({ phase, kind, name, webhook, binding, param, round }: TraceStep): string {
+  return JSON.stringify([phase, kind, name, webhook ?? '', binding ?? '', param ?? '', round])
+}
+
+/** An unknown result is never contradicted. */
+function contradicts(predicted: TraceStep | null, observed: TraceStep): boolean {
+  if (predicted === null) return true
+  if (['called', 'unknown'].includes(predicted.outcome) || predicted.certainty === 'unknown') return false
+  return predicted.outcome !== observed.outcome || predicted.status?.code !== observed.status?.code
+}
+
+/** Whether the verdict, the steps or their results have changed. */
+export function hasTraceChanged(before: Trace | null, now: Trace | null): boolean {
+  if (before === now || before === null || now === null) return false
+  return fingerprint(before) !== fingerprint(now)
+}
+
+function fingerprint({ verdict, status, steps, warnings, pods }: Trace): string {
+  return JSON.stringify([
+    verdict,
+    status,
+    withChildren(steps).map(({ reason: _, children: _children, ...step }) => step),
+    warnings,
+    pods?.verdict,
+  ])
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest'
+import { step, trace } from '#test/support/admission/trace.ts'
+import { mapField, offendingFields } from './fields.ts'
+import { foldLines, linesOfTrace, markedLines } from './objectDiff.ts'
+
+const web = { name: 'web', image: 'web:latest' }
+const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [web] } }
+const cronJob = { apiVersion: 'batch/v1', kind: 'CronJob', spec: { jobTemplate: { spec: { template } } } }
+const sent = { apiVersion: 'v1', kind: 'Pod', ...template }
+const sidecar = { name: 'proxy', image: 'proxy:1' }
+const mutated = { ...sent, spec: { containers: [sidecar, web], initContainers: [sidecar] } }
+const pods = trace({ objects: [sent, mutated] })
+const denial = step({ outcome: 'denied' })
+
+it('reads fields from validation errors, also after a dry run', () => {
+  const status = { code: 422, reason: 'Invalid', message: '' }
+  const causes = [
+    { message: '', field: 'spec.containers[0].resources.limits[nvidia.com/gpu]' },
+    { message: '' },
+  ]
+  const predicted = { ...denial, status: { ...status, causes } }
+  const path = ['spec', 'containers', 0, 'resources', 'limits', 'nvidia.com/gpu']
+  expect(offendingFields({ step: predicted, predicted: null })).toEqual([path])
+  expect(offendingFields({ step: { ...denial, status }, predicted })).toEqual([path])
+  expect(offendingFields({ step: step(), predicted })).toEqual([])
+})
+
+it.each([
+  [['spec', 'containers', 1, 'image'], 'spec.jobTemplate.spec.template.spec.containers.0.image'],
+  [['metadata', 'labels', 'team'], 'spec.jobTemplate.spec.template.metadata.labels.team'],
+  [['spec', 'containers', 0, 'image'], undefined],
+  [['spec', 'initContainers', 0, 'image'], undefined],
+])('maps the Pod field %j to the template, except in injected containers', (path, expected) => {
+  expect(mapField(path, pods, trace({ objects: [cronJob], pods }), cronJob)?.join('.')).toBe(expected)
+})
+
+it('marks the line of a field, or the parent of a missing field', () => {
+  const lines = linesOfTrace([sent, mutated], [{ index: 0, before: 0, after: 1 }])
+  const paths = [
+    ['spec', 'containers', 1, 'image'],
+    ['metadata', 'labels', 'team'],
+  ]
+  const marked = markedLines(
+    lines,
+    mutated,
+    paths.map(path => ({ path, step: denial })),
+  )
+  expect([...marked].map(([index, { label }]) => [lines[index]?.text.replace(/^[ -]+/, ''), label])).toEqual([
+    ['image: web:latest', 'limits'],
+    ['labels:', 'no team · limits'],
+  ])
+})
+
+it('keeps the parent keys of a notable line unfolded', () => {
+  const object = { spec: { args: [...'abcdefghij'] } }
+  const ranges = foldLines(linesOfTrace([object], []), ({ text }) => text.endsWith('- j'))
+  expect(ranges.map(({ type, from, to }) => `${type} ${from}-${to}`)).toEqual([
+    'lines 0-2',
+    'fold 2-9',
+    'lines 9-12',
+  ])
+})

@@ -1,0 +1,76 @@
+import type { ObjectPath, Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { kindInfo, kindOf } from '#shared/kinds/index.ts'
+import { at, type KubeObject, textAt } from '#shared/kube/index.ts'
+import type { ComparedStep } from './comparison.ts'
+
+/** The fields that made a step fail, from its failed expressions or its validation errors. */
+export function offendingFields({
+  step,
+  predicted,
+}: Omit<ComparedStep, 'index' | 'differs'>): readonly ObjectPath[] {
+  if (step.isNotReached === true || !['denied', 'warned', 'audited', 'error'].includes(step.outcome))
+    return []
+  // A step that a dry run observed has no causes of its own.
+  const causes = step.status?.causes ?? predicted?.status?.causes ?? []
+  return [
+    ...(step.evidence ?? []).flatMap(({ paths }) => paths),
+    ...causes.flatMap(({ field }) => (field ? [parseFieldPath(field)] : [])),
+  ]
+}
+
+/** Parses a path in an API server message, such as `spec.containers[0].resources.limits[nvidia.com/gpu]`. */
+function parseFieldPath(field: string): ObjectPath {
+  return [...field.matchAll(/\[(\d+)\]|\[([^\]]*)\]|[^.[]+/g)].map(([name, index, key]) =>
+    index === undefined ? (key ?? name) : Number(index),
+  )
+}
+
+function child(value: unknown, key: string | number): unknown {
+  return Array.isArray(value) ? value[Number(key)] : at(value, String(key))
+}
+
+/** The longest prefix of a path that exists in an object. */
+export function existingPrefix(object: unknown, path: ObjectPath): ObjectPath {
+  let value = object
+  const missing = path.findIndex(key => {
+    value = child(value, key)
+    return value === undefined || value === null
+  })
+  return missing < 0 ? path : path.slice(0, missing)
+}
+
+/** Translates a path between two versions of an object. Null if it leads into a list item that `to` lacks. */
+function translate(path: ObjectPath, from: unknown, to: unknown): ObjectPath | null {
+  const [key, ...rest] = path
+  if (key === undefined) return []
+  const item = child(from, key)
+  let target = key
+  if (typeof key === 'number' && item !== undefined) {
+    const name = textAt(item, 'name')
+    if (!Array.isArray(to)) return null
+    if (name !== '' && textAt(to[key], 'name') !== name)
+      target = to.findIndex(each => textAt(each, 'name') === name)
+    if (child(to, target) === undefined) return null
+  }
+  const tail = translate(rest, item, child(to, target))
+  return tail && [target, ...tail]
+}
+
+/**
+ * Maps a field of a traced object, or of a workload's Pod, to a version of the submitted object.
+ * Null if the field is in a list item that admission added, such as a sidecar container.
+ * @param source `trace` or `trace.pods`
+ */
+export function mapField(path: ObjectPath, source: Trace, trace: Trace, object: unknown): ObjectPath | null {
+  if (source === trace) return translate(path, source.objects.at(-1), object)
+  const template = kindInfo(kindOf(object as KubeObject)).podTemplate
+  if (template === undefined || (path[0] !== 'spec' && path[0] !== 'metadata')) return null
+  const inTemplate = translate(path, source.objects.at(-1), at(object, ...template))
+  return inTemplate && [...template, ...inTemplate]
+}
+
+/** A field to mark in the YAML. */
+export interface FieldMark {
+  readonly path: ObjectPath
+  readonly step: TraceStep
+}

@@ -1,0 +1,210 @@
+import type { ObjectPath, TraceStep } from '#shared/apiserver/request/types.ts'
+import { compare, type DiffRow, diffLines, type LinePath, yamlLines } from '#shared/diff/index.ts'
+import { formatPath } from '#shared/kube/index.ts'
+import { existingPrefix, type FieldMark } from './fields.ts'
+import { stepTitle } from './steps.ts'
+
+/** One line of a unified diff of the traced object. */
+export interface DiffLine {
+  readonly kind: 'same' | 'added' | 'removed'
+  readonly text: string
+  /** The line number in the resulting object, from 1. Absent for a removed line. */
+  readonly number?: number
+  /** Index of the step that added or removed the line. */
+  readonly step: number | null
+}
+
+type Objects = readonly unknown[]
+
+/** A step of the trace that changed the object, with its index. */
+export interface ChangingStep {
+  readonly index: number
+  readonly before: number
+  readonly after: number
+}
+
+export function changingSteps(steps: readonly TraceStep[]): readonly ChangingStep[] {
+  return steps.flatMap(({ change }, index) =>
+    change === undefined ? [] : [{ index, before: change.before, after: change.after }],
+  )
+}
+
+/** The changes that one step made. */
+export function linesOfStep(objects: Objects, step: ChangingStep): readonly DiffLine[] {
+  const rows = rowsBetween(objects[step.before], objects[step.after])
+  return unified(
+    rows,
+    () => step.index,
+    () => step.index,
+  )
+}
+
+/**
+ * The changes from the submitted object to the last one, each with the step that made it.
+ * Lines are tracked through the intermediate objects, so a line that moves keeps its step.
+ */
+export function linesOfTrace(objects: Objects, changes: readonly ChangingStep[]): readonly DiffLine[] {
+  const [first] = objects
+  const last = objects[changes.at(-1)?.after ?? 0]
+  if (changes.length === 0)
+    return isAbsent(first)
+      ? []
+      : yamlLines(first).map(({ text }, index) => ({
+          kind: 'same' as const,
+          text,
+          number: index + 1,
+          step: null,
+        }))
+  const { writers, removers } = lineAuthors(objects, changes)
+  return unified(
+    rowsBetween(first, last),
+    number => writers.get(number) ?? null,
+    number => removers.get(number) ?? null,
+  )
+}
+
+interface LineAuthors {
+  /** By line of the last object, from 1. */
+  readonly writers: ReadonlyMap<number, number>
+  /** By line of the first object, from 1. */
+  readonly removers: ReadonlyMap<number, number>
+}
+
+function lineAuthors(objects: Objects, changes: readonly ChangingStep[]): LineAuthors {
+  let writers = new Map<number, number>()
+  const removers = new Map<number, number>()
+  /** Maps lines of the current object to lines of the first. */
+  let origin: Map<number, number> | null = null
+  for (const { index, before, after } of changes) {
+    const nextWriters = new Map<number, number>()
+    const nextOrigin = new Map<number, number>()
+    for (const row of rowsBetween(objects[before], objects[after])) {
+      const from = row.before?.number
+      const to = row.after?.number
+      const first = from === undefined ? undefined : origin === null ? from : origin.get(from)
+      if (row.kind !== 'same') {
+        if (first !== undefined) removers.set(first, index)
+        if (to !== undefined) nextWriters.set(to, index)
+        continue
+      }
+      if (from === undefined || to === undefined) continue
+      const writer = writers.get(from)
+      if (writer !== undefined) nextWriters.set(to, writer)
+      if (first !== undefined) nextOrigin.set(to, first)
+    }
+    writers = nextWriters
+    origin = nextOrigin
+  }
+  return { writers, removers }
+}
+
+function rowsBetween(before: unknown, after: unknown): readonly DiffRow[] {
+  return diffLines(compare(before ?? {}, after ?? {}))
+}
+
+function isAbsent(object: unknown): boolean {
+  return object === null || object === undefined
+}
+
+/** Converts two columns to a unified diff, with removed lines before added lines. */
+function unified(
+  rows: readonly DiffRow[],
+  writer: (number: number) => number | null,
+  remover: (number: number) => number | null,
+): readonly DiffLine[] {
+  const lines: DiffLine[] = []
+  let added: DiffLine[] = []
+  let wasAdded = false
+  const flush = () => {
+    lines.push(...added)
+    added = []
+  }
+  for (const { kind, before, after } of rows) {
+    if (kind === 'same') {
+      flush()
+      wasAdded = false
+      if (after !== null) lines.push({ kind, text: after.text, number: after.number, step: null })
+      continue
+    }
+    if (before !== null && wasAdded) flush()
+    wasAdded = before === null
+    if (before !== null) lines.push({ kind: 'removed', text: before.text, step: remover(before.number) })
+    if (after !== null)
+      added.push({ kind: 'added', text: after.text, number: after.number, step: writer(after.number) })
+  }
+  flush()
+  return lines
+}
+
+/** A range of lines that is shown or folded. */
+interface LineRange {
+  readonly type: 'lines' | 'fold'
+  readonly from: number
+  readonly to: number
+}
+
+const contextLines = 2
+const minFoldedLines = 4
+
+/** Folds all but the notable lines, their neighbors and their parent keys. Without notable lines, folds nothing. */
+export function foldLines(
+  lines: readonly DiffLine[],
+  isNotable: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',
+): readonly LineRange[] {
+  const shown = new Uint8Array(lines.length)
+  const parents: { readonly index: number; readonly depth: number }[] = []
+  for (const [index, line] of lines.entries()) {
+    // A list item is printed at the indentation of its key.
+    const depth = Math.max(0, line.text.search(/\S/)) + (line.text.trimStart().startsWith('- ') ? 1 : 0)
+    while ((parents.at(-1)?.depth ?? -1) >= depth) parents.pop()
+    if (isNotable(line, index)) {
+      shown.fill(1, Math.max(0, index - contextLines), index + contextLines + 1)
+      for (const parent of parents) shown[parent.index] = 1
+    }
+    parents.push({ index, depth })
+  }
+  if (!shown.includes(1)) shown.fill(1)
+  const ranges: LineRange[] = []
+  for (let from = 0; from < lines.length; ) {
+    let to = from
+    while (to < lines.length && shown[to] === shown[from]) to++
+    const isFold = shown[from] === 0 && to - from >= minFoldedLines
+    const last = ranges.at(-1)
+    if (!isFold && last?.type === 'lines') ranges[ranges.length - 1] = { ...last, to }
+    else ranges.push({ type: isFold ? 'fold' : 'lines', from, to })
+    from = to
+  }
+  return ranges
+}
+
+interface LineMark {
+  readonly look: 'denied' | 'warned'
+  readonly label: string
+}
+
+/** The marks by index into `lines`, which end with `object`. A missing field marks its closest parent. */
+export function markedLines(
+  lines: readonly DiffLine[],
+  object: unknown,
+  marks: readonly FieldMark[],
+): ReadonlyMap<number, LineMark> {
+  const marked = new Map<number, LineMark>()
+  if (marks.length === 0) return marked
+  const printed = yamlLines(object)
+  for (const { path, step } of marks) {
+    const existing = existingPrefix(object, path)
+    const number = printed.findIndex(line => startsWith(line.path, existing)) + 1
+    const index = lines.findIndex(line => line.number === number)
+    if (existing.length === 0 || index < 0 || marked.has(index)) continue
+    const missing = formatPath(path.slice(existing.length))
+    const label = missing === '' ? stepTitle(step) : `no ${missing} · ${stepTitle(step)}`
+    marked.set(index, { look: step.outcome === 'denied' ? 'denied' : 'warned', label })
+  }
+  return marked
+}
+
+function startsWith(line: LinePath | null, prefix: ObjectPath): boolean {
+  const path: (string | number)[] = []
+  for (let node = line; node !== null; node = node.parent) path.unshift(node.element)
+  return prefix.every((key, index) => String(path[index]) === String(key))
+}

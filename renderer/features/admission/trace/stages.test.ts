@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import { step, trace, webhook } from '#test/support/admission/trace.ts'
+import { stagesOf } from './stages.ts'
+
+const summaries = (part: Partial<Trace>) =>
+  stagesOf(trace(part)).map(({ title, summary, meaning }) => `${title}: ${summary}, ${meaning}`)
+
+it('assigns built-in steps to the stages before, in and after validation', () => {
+  const steps = [
+    step({ phase: 'schema', outcome: 'mutated' }),
+    step({ phase: 'builtIn', kind: 'LimitRanger' }),
+    step({ phase: 'schema' }),
+    step({ phase: 'builtIn', kind: 'PodSecurity' }),
+    step(),
+    step({ phase: 'builtIn', kind: 'ResourceQuota' }),
+  ]
+  expect(Object.fromEntries(stagesOf(trace({ steps })).map(stage => [stage.id, stage.steps]))).toEqual({
+    authorization: [],
+    plugins: [0, 1],
+    mutatingPolicy: [],
+    mutatingWebhook: [],
+    validation: [2, 3],
+    validatingPolicy: [4],
+    validatingWebhook: [],
+    quota: [5],
+  })
+})
+
+it('summarizes a stage by its worst result', () => {
+  const steps = [
+    step({ phase: 'mutatingPolicy', outcome: 'notMatched' }),
+    webhook('a', { outcome: 'passed' }),
+    webhook('b'),
+    step(),
+    step({ outcome: 'denied' }),
+    webhook('c', { phase: 'validatingWebhook', outcome: 'skipped', isNotReached: true }),
+  ]
+  expect(summaries({ steps })).toEqual([
+    'Authorization: None, null',
+    'Mutating policies: No match, null',
+    'Mutating webhooks: 1 unknown, unknown',
+    'Validation: None, null',
+    'Validating policies: 1 denied, bad',
+    'Validating webhooks: Not reached, null',
+  ])
+})
+
+it('shows a stage whose configuration could not be listed as unknown', () => {
+  const gaps = [{ kind: 'denied' as const, message: 'cannot list resource "validatingadmissionpolicies"' }]
+  expect(summaries({ steps: [step()], gaps })).toContain('Validating policies: Not loaded, unknown')
+})

@@ -1,0 +1,95 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { counted } from '#shared/text/index.ts'
+import { isGapOf } from '../gaps.ts'
+import { type StepState, stateMeanings, stepState } from './steps.ts'
+
+interface StageDefinition {
+  readonly title: string
+  /** The stage is hidden if it has no steps. */
+  readonly isOptional?: true
+  /** The resources that its steps come from. */
+  readonly resources?: readonly string[]
+}
+
+const definitions = {
+  authorization: { title: 'Authorization' },
+  plugins: { title: 'Built-in plugins', isOptional: true },
+  mutatingPolicy: {
+    title: 'Mutating policies',
+    resources: ['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings'],
+  },
+  mutatingWebhook: { title: 'Mutating webhooks', resources: ['mutatingwebhookconfigurations'] },
+  validation: { title: 'Validation' },
+  validatingPolicy: {
+    title: 'Validating policies',
+    resources: ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'],
+  },
+  validatingWebhook: { title: 'Validating webhooks', resources: ['validatingwebhookconfigurations'] },
+  quota: { title: 'Quota', isOptional: true },
+  // A dry run failed for a reason that belongs to no step, such as a conflict.
+  other: { title: 'API server', isOptional: true },
+} satisfies Record<string, StageDefinition>
+
+export type StageId = keyof typeof definitions
+
+export interface Stage {
+  readonly id: StageId
+  readonly title: string
+  /** Indexes into the trace's steps. */
+  readonly steps: readonly number[]
+  /** Null if no step of the stage has an effect. */
+  readonly meaning: Meaning | null
+  readonly summary: string
+}
+
+/** The stages of admission, in the API server's order. */
+export function stagesOf({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>): readonly Stage[] {
+  const validation = validationStart(steps)
+  const byStage = Map.groupBy([...steps.entries()], ([index, step]) => stageOf(step, index < validation))
+  return (Object.entries(definitions) as [StageId, StageDefinition][]).flatMap(([id, definition]) => {
+    const { title, isOptional, resources = [] } = definition
+    const own = byStage.get(id) ?? []
+    if (isOptional && own.length === 0) return []
+    const states = own.map(([, step]) => stepState(step))
+    const isIncomplete = gaps.some(gap => isGapOf(gap, resources))
+    return [{ id, title, steps: own.map(([index]) => index), ...summarize(states, isIncomplete) }]
+  })
+}
+
+/** The object is decoded before the mutating steps and validated after them. Both are schema steps. */
+function validationStart(steps: readonly TraceStep[]): number {
+  const mutation = steps.findIndex(({ phase }) => phase === 'builtIn' || phase.startsWith('mutating'))
+  if (mutation < 0) return 0
+  const start = steps.findIndex(
+    ({ phase }, index) => index > mutation && (phase === 'schema' || phase.startsWith('validating')),
+  )
+  return start < 0 ? steps.length : start
+}
+
+function stageOf({ phase, kind }: TraceStep, isBeforeValidation: boolean): StageId {
+  if (phase !== 'builtIn' && phase !== 'schema') return phase
+  if (phase === 'builtIn' && kind === 'ResourceQuota') return 'quota'
+  if (phase === 'builtIn' && kind === '') return 'other'
+  return isBeforeValidation ? 'plugins' : 'validation'
+}
+
+/** The first state that occurs in a stage gives its summary. */
+const summaries: readonly (readonly [StepState, (count: number) => string])[] = [
+  ['denied', count => `${count} denied`],
+  ['mayDeny', count => `${count} may deny`],
+  ['unknown', count => `${count} unknown`],
+  ['warned', count => counted(count, 'warning')],
+  ['changed', count => counted(count, 'change')],
+  ['passed', count => `${count} passed`],
+  ['notReached', () => 'Not reached'],
+  ['notMatched', () => 'No match'],
+]
+
+function summarize(states: readonly StepState[], isIncomplete: boolean): Pick<Stage, 'meaning' | 'summary'> {
+  if (isIncomplete && !states.includes('denied')) return { meaning: 'unknown', summary: 'Not loaded' }
+  const found = summaries.find(([state]) => states.includes(state))
+  if (found === undefined) return { meaning: null, summary: 'None' }
+  const [state, summary] = found
+  return { meaning: stateMeanings[state], summary: summary(states.filter(each => each === state).length) }
+}

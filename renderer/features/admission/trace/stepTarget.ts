@@ -1,0 +1,61 @@
+import { addressOf, formatAddress } from '#renderer/routing/index.ts'
+import { originSelection } from '#shared/admission/trace/children.ts'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import type { Discovery } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+
+/** What is needed to link the names in a step. */
+export interface StepLinks {
+  readonly context: ContextId
+  readonly discovery: Discovery | null
+  /** The namespace of the request. */
+  readonly namespace: string
+}
+
+/** The address of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
+export function stepAddress(step: TraceStep, links: StepLinks): string | undefined {
+  const { context } = links
+  if (step.origin !== undefined)
+    return formatAddress({ view: 'policies', context, selection: originSelection(step.origin) })
+  const { phase, name, webhook, binding } = step
+  const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
+  if (webhook !== undefined) {
+    const selection = { webhook, configuration: name && `${type}/${name}` }
+    return formatAddress({ view: 'webhooks', context, selection })
+  }
+  if (phase.endsWith('Policy') && name !== '') {
+    const rule = /^spec\.(\w+\[\d+\])/.exec(step.field ?? '')?.[1]
+    const selection = {
+      policy: `${type}/${name}`,
+      binding: binding ? `${type}/${binding}` : '',
+      rules: rule === undefined ? [] : [rule],
+    }
+    return formatAddress({ view: 'policies', context, selection })
+  }
+  const target = stepTarget(step, links)
+  return target === null ? undefined : addressOf.object(context, target)
+}
+
+/** The resource that the `name` of a built-in plugin's step refers to. */
+const pluginResources: ReadonlyMap<string, string> = new Map([
+  ['ResourceQuota', 'resourcequotas'],
+  ['LimitRanger', 'limitranges'],
+  ['PodSecurity', 'namespaces'],
+  ['NamespaceLifecycle', 'namespaces'],
+])
+
+function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: StepLinks): ObjectRef | null {
+  if (name === '') return null
+  const core = phase === 'builtIn' ? pluginResources.get(kind) : undefined
+  if (core !== undefined) {
+    const resource = { group: '', version: 'v1', resource: core }
+    return { resource, namespace: core === 'namespaces' ? '' : namespace, name }
+  }
+  const info = discovery?.resources.find(
+    each => each.group === 'rbac.authorization.k8s.io' && each.kind === kind,
+  )
+  const slash = info?.namespaced ? name.indexOf('/') : -1
+  if (phase !== 'authorization' || info === undefined || (info.namespaced && slash < 0)) return null
+  const resource = { group: info.group, version: info.version, resource: info.resource }
+  return { resource, namespace: name.slice(0, Math.max(0, slash)), name: name.slice(slash + 1) }
+}

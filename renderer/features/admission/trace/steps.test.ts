@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest'
+import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import { step, webhook } from '#test/support/admission/trace.ts'
+import { comparedSteps } from './comparison.ts'
+import { groupSteps } from './stepGroups.ts'
+import { accessSource, outcomeLabel, stateMeanings, stepState } from './steps.ts'
+
+it.each<[Partial<TraceStep>, string | null, string]>([
+  [{ outcome: 'denied' }, 'bad', 'denied'],
+  [{ outcome: 'denied', certainty: 'unknown' }, 'unknown', 'may deny'],
+  [{ outcome: 'called' }, 'unknown', 'response unknown'],
+  [{ outcome: 'error' }, 'warning', 'error ignored'],
+  [{ outcome: 'mutated' }, 'good', 'changed'],
+  [{ outcome: 'skipped', isNotReached: true }, null, 'not reached'],
+])('shows %j as %s, %s', (part, meaning, label) => {
+  expect([stateMeanings[stepState(step(part))], outcomeLabel(step(part))]).toEqual([meaning, label])
+})
+
+it('names the source of an authorization result', () => {
+  const source = (part: Partial<TraceStep>) => accessSource(step({ access: { user: 'jane' }, ...part }))
+  expect(source({ kind: 'SubjectAccessReview' })).toBe('access review')
+  expect(source({ kind: 'ClusterRoleBinding' })).toBe('RBAC rules')
+  expect(source({ kind: 'RBAC', outcome: 'unknown' })).toBe('RBAC rules unavailable')
+})
+
+const steps = [
+  step({ phase: 'authorization' }),
+  webhook('a'),
+  webhook('b', { outcome: 'notMatched' }),
+  step({ name: 'passes' }),
+  step({ outcome: 'denied' }),
+]
+
+it.each([
+  [false, ['Denied by', 'Unknown', '2 passed (folded)', '1 did not match (folded)']],
+  [
+    true,
+    [
+      'Denied by',
+      'Mutating webhooks',
+      'Validating policies',
+      '1 built-in (folded)',
+      '1 did not match (folded)',
+    ],
+  ],
+])('lists the cause first and folds the rest (kind only: %s)', (isKindOnly, titles) => {
+  const groups = groupSteps(comparedSteps(steps, null), isKindOnly)
+  expect(groups.map(({ title, isFolded }) => (isFolded ? `${title} (folded)` : title))).toEqual(titles)
+})
+
+it('does not fold a passed step that contradicts its prediction', () => {
+  const compared = comparedSteps([step({ certainty: 'observed' })], [step({ outcome: 'denied' })])
+  expect(groupSteps(compared, false)).toMatchObject([{ id: 'differs', isFolded: false }])
+})

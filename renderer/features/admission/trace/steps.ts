@@ -1,0 +1,114 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { causeOfStep, originTitle } from '#shared/admission/trace/children.ts'
+import { templateStepKind } from '#shared/admission/trace/refusal.ts'
+import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+
+/** The group in which a step is listed. */
+export type StepState =
+  | 'denied'
+  | 'mayDeny'
+  | 'warned'
+  | 'unknown'
+  | 'changed'
+  | 'passed'
+  | 'notReached'
+  | 'notMatched'
+
+export function stepState({ outcome, certainty, phase, isNotReached }: TraceStep): StepState {
+  if (outcome === 'notMatched') return 'notMatched'
+  if (isNotReached === true) return 'notReached'
+  switch (outcome) {
+    case 'skipped':
+      return 'notMatched'
+    case 'denied':
+      return certainty === 'unknown' ? 'mayDeny' : 'denied'
+    case 'warned':
+    case 'audited':
+    case 'error':
+      return 'warned'
+    case 'called':
+    case 'unknown':
+      return 'unknown'
+    case 'mutated':
+      return phase === 'schema' ? 'passed' : 'changed'
+    case 'passed':
+      return 'passed'
+  }
+}
+
+/** Higher is worse. Negative for a step that neither denies nor warns. */
+export const severityOf = (step: TraceStep): number =>
+  ['warned', 'mayDeny', 'denied'].indexOf(stepState(step))
+
+/** Null for steps that have no effect on the request. */
+export const stateMeanings: Readonly<Record<StepState, Meaning | null>> = {
+  denied: 'bad',
+  mayDeny: 'unknown',
+  warned: 'warning',
+  unknown: 'unknown',
+  changed: 'good',
+  passed: 'good',
+  notReached: null,
+  notMatched: null,
+}
+
+const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
+  notMatched: 'no match',
+  skipped: 'skipped',
+  called: 'response unknown',
+  passed: 'passed',
+  warned: 'warned',
+  audited: 'audited',
+  denied: 'denied',
+  mutated: 'changed',
+  error: 'error ignored',
+  unknown: 'unknown',
+}
+
+export function outcomeLabel(step: TraceStep): string {
+  const state = stepState(step)
+  if (state === 'notReached') return 'not reached'
+  return state === 'mayDeny' ? 'may deny' : outcomeLabels[step.outcome]
+}
+
+export function isPolicyOrWebhook({ phase }: TraceStep): boolean {
+  return phase.startsWith('mutating') || phase.startsWith('validating')
+}
+
+/** The name of the webhook, policy or plugin. */
+export function stepTitle({ phase, webhook, name, kind, origin }: TraceStep): string {
+  if (origin !== undefined) return originTitle(origin)
+  if (phase === 'authorization') return 'Authorization'
+  if (phase === 'schema') return kind === templateStepKind && name !== '' ? 'Pod template' : 'Schema'
+  return webhook || (phase === 'builtIn' ? kind : name) || kind || 'API server'
+}
+
+/** How the result of an authorization step was determined. Undefined for other steps. */
+export function accessSource({ access, kind, outcome }: TraceStep): string | undefined {
+  if (access === undefined) return undefined
+  if (kind.endsWith('SubjectAccessReview')) return 'access review'
+  return outcome === 'unknown' ? 'RBAC rules unavailable' : 'RBAC rules'
+}
+
+/** The step that denies the request, or else the first that may deny it. An observed denial comes first. */
+export function denyingStep(steps: readonly TraceStep[]): TraceStep | undefined {
+  const denied = steps.filter(step => stepState(step) === 'denied')
+  const observed = denied.find(({ certainty }) => certainty === 'observed')
+  return observed ?? denied[0] ?? steps.find(step => stepState(step) === 'mayDeny')
+}
+
+/** Like `denyingStep`, but for an engine's webhook it returns the rule that denies. */
+export function denyingRule(steps: readonly TraceStep[]): TraceStep | undefined {
+  const step = denyingStep(steps)
+  return step && causeOfStep(step)
+}
+
+/** For example `422 Invalid`. Code 0 means that the API server drops the connection. */
+export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'>): string {
+  return `${code === 0 ? 'No response' : code} ${reason}`.trim()
+}
+
+/** A constraint's reason has one line for each violation. */
+export function oneLineReason({ reason, origin }: TraceStep): string {
+  return origin === undefined ? reason : reason.replaceAll('\n', ' ')
+}

@@ -1,0 +1,92 @@
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useStable } from '#renderer/platform/live/index.ts'
+import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import type { CheckAnswer, TraceQuestion } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { hasTraceChanged } from './comparison.ts'
+import type { Traced } from './useTrace.ts'
+
+export interface DryRunState {
+  readonly answer: CheckAnswer | null
+  /** When the dry run started, in milliseconds since the epoch. */
+  readonly startedAt: number
+  /** The prediction when the dry run started. */
+  readonly predicted: Traced | null
+  /** The prediction has changed since the dry run. */
+  readonly isStale: boolean
+  readonly error: AppErrorBody | null
+  readonly isRunning: boolean
+  /** The context is read-only, and the user has not confirmed this dry run. */
+  readonly needsConsent: boolean
+  readonly run: () => void
+  /** Confirms and sends this one dry run. */
+  readonly consent: () => void
+  readonly decline: () => void
+}
+
+interface DryRun {
+  readonly key: string
+  readonly answer: CheckAnswer | null
+  readonly error: AppErrorBody | null
+  readonly isRunning: boolean
+  readonly startedAt: number
+  readonly predicted: Traced | null
+}
+
+/**
+ * The server dry run of a request. Its result is dropped when the request changes.
+ * @param traced the current prediction
+ */
+export function useDryRun(
+  context: ContextId,
+  question: TraceQuestion | null,
+  traced: Traced | null,
+): DryRunState {
+  const key = JSON.stringify([context, question])
+  const [state, setState] = useState<DryRun | null>(null)
+  const controller = useRef<AbortController | null>(null)
+  const request = useStable(key, question)
+  const latest = useRef(traced)
+  latest.current = traced
+  useEffect(() => () => controller.current?.abort(), [])
+  const send = useCallback(
+    (consented: boolean) => {
+      if (request === null) return
+      controller.current?.abort()
+      const mine = new AbortController()
+      controller.current = mine
+      const started = { key, answer: null, error: null, startedAt: Date.now(), predicted: latest.current }
+      setState({ ...started, isRunning: true })
+      const params = { context, question: request, ...(consented ? { consented } : {}) }
+      engine.call('admission.check', params, mine.signal).then(
+        answer => setState({ ...started, answer, isRunning: false }),
+        (error: unknown) => {
+          if (!isCancelled(error)) setState({ ...started, error: errorBody(error), isRunning: false })
+        },
+      )
+    },
+    [context, key, request],
+  )
+  const run = useCallback(() => send(false), [send])
+  const consent = useCallback(() => send(true), [send])
+  const decline = useCallback(() => setState(null), [])
+  const current = state?.key === key ? state : null
+  const isStale = useMemo(
+    () => current?.answer != null && hasTraceChanged(current.predicted?.trace ?? null, traced?.trace ?? null),
+    [current, traced],
+  )
+  const needsConsent = current?.error?.reason === 'ConsentNeeded'
+  return {
+    answer: current?.answer ?? null,
+    startedAt: current?.startedAt ?? 0,
+    predicted: current?.predicted ?? null,
+    isStale,
+    error: needsConsent ? null : (current?.error ?? null),
+    isRunning: current?.isRunning ?? false,
+    needsConsent,
+    run,
+    consent,
+    decline,
+  }
+}

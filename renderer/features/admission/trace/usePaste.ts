@@ -1,0 +1,40 @@
+import { useEffect, useRef } from 'react'
+import { useIsViewActive } from '#renderer/platform/live/index.ts'
+
+export interface PasteTarget {
+  readonly isEmpty: boolean
+  readonly onPaste: (text: string) => void
+}
+
+/** Receives text that is pasted while no field has the focus. Disabled if `target` is null. */
+export function usePaste(target: PasteTarget | null): void {
+  const isActive = useIsViewActive()
+  const latest = useRef(target)
+  latest.current = target
+  useEffect(() => {
+    if (!isActive) return
+    const onPaste = (event: ClipboardEvent) => {
+      const text = event.clipboardData?.getData('text/plain') ?? ''
+      const { current } = latest
+      if (current === null || event.defaultPrevented || isField(event.target)) return
+      if (!takesText(text, current.isEmpty)) return
+      event.preventDefault()
+      current.onPaste(text)
+    }
+    document.addEventListener('paste', onPaste)
+    return () => document.removeEventListener('paste', onPaste)
+  }, [isActive])
+}
+
+function isField(target: EventTarget | null): boolean {
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null)
+  )
+}
+
+/** An empty editor accepts any text. Only a complete object replaces an existing one. */
+export function takesText(text: string, isEmpty: boolean): boolean {
+  if (text.trim() === '') return false
+  return isEmpty || (/^\s*"?apiVersion"?\s*:/m.test(text) && /^\s*"?kind"?\s*:/m.test(text))
+}

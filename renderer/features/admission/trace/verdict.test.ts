@@ -1,0 +1,104 @@
+import { expect, it } from 'vitest'
+import type { Trace } from '#shared/apiserver/request/types.ts'
+import { step, trace, webhook } from '#test/support/admission/trace.ts'
+import { stepTitle } from './steps.ts'
+import { dryRunResult, kindVerdict, type Verdict, verdictOf } from './verdict.ts'
+
+const denies = step({ outcome: 'denied' })
+const mayDeny = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
+const deniedPod = trace({ verdict: 'denied', steps: [denies] })
+const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
+const print = ({ meaning, headline, cause, dependencies }: Verdict) =>
+  [meaning, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()]
+    .filter(Boolean)
+    .join(' | ')
+
+it.each<[string, Partial<Trace>]>([
+  ['good | The Job is allowed', {}],
+  ['warning | The Job is allowed with 2 warnings', { warnings: ['a', 'b'] }],
+  [
+    'unknown | The Job is allowed, but its validation was not checked',
+    { steps: [step({ isUnmodeled: true })] },
+  ],
+  ['bad | The Job is denied | limits', { verdict: 'denied', steps: [mayDeny, denies] }],
+  ['bad | The Job is invalid | Schema', { verdict: 'denied', steps: [{ ...denies, phase: 'schema' }] }],
+  [
+    'bad | The request is forbidden | Authorization',
+    { verdict: 'denied', steps: [{ ...denies, phase: 'authorization' }] },
+  ],
+  [
+    'unknown | Unknown: depends on 2 webhooks | a,b',
+    { verdict: 'unknown', steps: [webhook('a'), webhook('a', { round: 1 }), webhook('b')] },
+  ],
+  [
+    'unknown | Unknown: depends on 2 steps | a,limits',
+    { verdict: 'unknown', steps: [webhook('a'), step({ outcome: 'unknown' })] },
+  ],
+  [
+    'unknown | The result cannot be predicted',
+    { verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] },
+  ],
+  [
+    'unknown | The Job may be denied | maybe | a',
+    { verdict: 'unknown', steps: [webhook('a'), mayDeny, webhook('b', { phase: 'validatingWebhook' })] },
+  ],
+  [
+    'unknown | Incomplete: 1 resource not loaded',
+    { verdict: 'incomplete', gaps: [{ kind: 'denied', message: '' }] },
+  ],
+  [
+    'bad | The Job may be denied, and its Pods are denied | maybe',
+    { verdict: 'unknown', steps: [mayDeny], pods: deniedPod },
+  ],
+  ['good | The Job and its Pods are allowed', { pods: trace() }],
+  ['warning | The Job and its Pods are allowed', { pods: trace({ warnings: ['a'] }) }],
+  ['bad | The Job is allowed, but its Pods are denied | limits', { pods: deniedPod }],
+  [
+    'unknown | The result for the Job is unknown, but its Pods are allowed | a',
+    { verdict: 'unknown', steps: [webhook('a')], pods: trace() },
+  ],
+  [
+    'unknown | The result for the Job is unknown, and its Pods may be denied | maybe | a',
+    {
+      verdict: 'unknown',
+      steps: [webhook('a')],
+      pods: trace({ verdict: 'unknown', steps: [template, mayDeny] }),
+    },
+  ],
+])('%s', (expected, part) => {
+  expect(print(verdictOf(trace(part), 'Job'))).toBe(expected)
+})
+
+it('never calls a kind allowed, and counts a policy with several bindings once', () => {
+  const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
+  expect(print(kindVerdict(trace({ steps }), 'Pod'))).toBe(
+    'unknown | 1 policy and 0 webhooks can match this Pod request',
+  )
+  const gaps = [{ kind: 'denied' as const, message: 'cannot list' }]
+  expect(kindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
+})
+
+it('counts engine rules, and a rule with a generated policy once', () => {
+  const rule = (name: string, outcome: 'unknown' | 'notMatched' = 'unknown') =>
+    webhook('w', {
+      outcome,
+      origin: { engine: 'kyverno', kind: 'ClusterPolicy', namespace: '', name: 'p', rule: name, field: '' },
+    })
+  const engine = webhook('w', { children: [rule('a'), rule('b'), rule('c', 'notMatched')] })
+  const generated = step({ ...rule('a'), phase: 'validatingPolicy', name: 'cpol-p' })
+  expect(kindVerdict(trace({ steps: [engine] }), 'Pod').headline).toBe(
+    '2 policy engine rules and 1 webhook can match this Pod request',
+  )
+  expect(kindVerdict(trace({ steps: [step(), generated, engine] }), 'Pod').headline).toBe(
+    '1 policy, 2 policy engine rules and 1 webhook can match this Pod request',
+  )
+})
+
+it.each<[boolean, string[], Trace['verdict'], string]>([
+  [true, [], 'allowed', 'Dry run: allowed, as predicted.'],
+  [true, [], 'unknown', 'Dry run: allowed.'],
+  [false, [], 'denied', 'Dry run: denied (422 Invalid), as predicted.'],
+  [false, ['x'], 'allowed', 'Dry run: denied (422 Invalid), with 1 difference from the prediction.'],
+])('compares dry run %# with the prediction', (allowed, differences, verdict, text) => {
+  expect(dryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
+})

@@ -1,0 +1,150 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { withChildren } from '#shared/admission/trace/children.ts'
+import { podHeadline, unmodeledKind } from '#shared/admission/trace/headline.ts'
+import { openRefusal, templateStepKind } from '#shared/admission/trace/refusal.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { CheckAnswer } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { denyingStep, isPolicyOrWebhook, severityOf, statusText, stepState, stepTitle } from './steps.ts'
+
+export interface Verdict {
+  readonly meaning: Meaning
+  readonly headline: string
+  /** The trace that the cause belongs to: the request's, or its Pod's. */
+  readonly source: Trace
+  /** The step that denies the request, may deny it, or warns. */
+  readonly cause: TraceStep | undefined
+  /** The step that denies the Pods, if `cause` belongs to the workload. */
+  readonly podCause?: TraceStep | undefined
+  /** Steps with an unknown result that affect the verdict. With a denial: those that could prevent it. */
+  readonly dependencies: readonly TraceStep[]
+}
+
+/**
+ * The verdict of a request. A workload is only as healthy as its Pods.
+ * @param subject what the headline is about, such as `Deployment` or `request`
+ */
+export function verdictOf(trace: Trace, subject: string): Verdict {
+  const own = ownVerdict(trace, subject)
+  const { pods } = trace
+  if (pods === undefined) return own
+  if (denyingStep(trace.steps) !== undefined) {
+    if (pods.verdict !== 'denied') return own
+    const headline = `The ${subject} may be denied, and its Pods are denied`
+    return { ...own, meaning: 'bad', headline, podCause: denyingStep(pods.steps) }
+  }
+  const headline = podHeadline(subject, trace.verdict, pods)
+  const pod = ownVerdict(pods, 'Pod')
+  if (pods.verdict === 'allowed')
+    return { ...(own.meaning === 'good' && pod.meaning !== 'good' ? pod : own), headline }
+  // The Pod's template step stands for the workload's mutating steps.
+  const dependencies = pod.dependencies.flatMap(step =>
+    step.kind === templateStepKind ? own.dependencies.filter(isMutating) : [step],
+  )
+  if (pod.cause !== undefined && stepState(pod.cause) !== 'warned')
+    return { ...pod, headline, dependencies: distinct(dependencies) }
+  return { ...pod, headline, dependencies: distinct([...own.dependencies, ...dependencies]) }
+}
+
+/** The verdict of one request, without the Pods of a workload. */
+export function ownVerdict(trace: Trace, subject: string): Verdict {
+  const { steps, verdict } = trace
+  const denial = denyingStep(steps)
+  const unknown = distinct(steps.filter(step => stepState(step) === 'unknown'))
+  const result = (meaning: Meaning, headline: string, cause = denial, dependencies = unknown): Verdict => ({
+    meaning,
+    headline,
+    source: trace,
+    cause,
+    dependencies,
+  })
+  if (verdict === 'denied') return result('bad', deniedHeadline(denial, subject), denial, [])
+  if (verdict === 'allowed') {
+    const warning = steps.find(step => stepState(step) === 'warned')
+    const { length } = trace.warnings
+    const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${counted(length, 'warning')}`}`
+    if (unmodeledKind(trace) !== null)
+      return result('unknown', `${headline}, but its validation was not checked`, warning, [])
+    return result(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
+  }
+  if (denial !== undefined) {
+    const earlier = unknown.filter(step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial))
+    return result(
+      'unknown',
+      `The ${subject} may be denied`,
+      denial,
+      openRefusal(trace) === null ? [] : earlier,
+    )
+  }
+  if (verdict === 'incomplete') return result('unknown', incompleteHeadline(trace))
+  if (unknown.length === 0) return result('unknown', 'The result cannot be predicted')
+  const noun = unknown.every(step => step.webhook !== undefined) ? 'webhook' : 'step'
+  return result('unknown', `Unknown: depends on ${counted(unknown.length, noun)}`)
+}
+
+/** The verdict for a kind without an object: a denial of every such request, or what can match. */
+export function kindVerdict(trace: Trace, kind: string): Verdict {
+  const own = ownVerdict(trace, 'request')
+  if (trace.verdict === 'denied') return { ...own, headline: `This request is denied for any ${kind}` }
+  if (trace.gaps.length > 0)
+    return { ...own, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
+  const { policies, rules, webhooks } = matchingSteps(trace.steps)
+  const counts = [
+    ...(policies.length > 0 || rules.length === 0 ? [counted(policies.length, 'policy', 'policies')] : []),
+    ...(rules.length > 0 ? [counted(rules.length, 'policy engine rule')] : []),
+  ]
+  const headline = `${counts.join(', ')} and ${counted(webhooks.length, 'webhook')} can match this ${kind} request`
+  const cause = denyingStep(trace.steps)
+  return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? own.dependencies : [] }
+}
+
+/** The worst step of each native policy, engine rule and webhook that matches or may match. */
+export function matchingSteps(
+  steps: readonly TraceStep[],
+): Record<'policies' | 'rules' | 'webhooks', readonly TraceStep[]> {
+  const matching = withChildren(steps)
+    .filter(step => isPolicyOrWebhook(step) && stepState(step) !== 'notMatched')
+    .sort((a, b) => severityOf(b) - severityOf(a))
+  const groups = Object.groupBy(distinct(matching), ({ origin, webhook }) =>
+    origin ? 'rules' : webhook === undefined ? 'policies' : 'webhooks',
+  )
+  return { policies: [], rules: [], webhooks: [], ...groups }
+}
+
+function deniedHeadline(denial: TraceStep | undefined, subject: string): string {
+  if (denial?.phase === 'authorization') return 'The request is forbidden'
+  return denial?.phase === 'schema' ? `The ${subject} is invalid` : `The ${subject} is denied`
+}
+
+function incompleteHeadline({ gaps }: Trace): string {
+  return `Incomplete: ${counted(gaps.length, 'resource')} not loaded`
+}
+
+function isMutating({ phase, kind }: TraceStep): boolean {
+  return phase.startsWith('mutating') || kind === templateStepKind
+}
+
+/** An engine's rule and the native policy that is generated from it have the same identity. */
+export function stepIdentity(step: TraceStep): string {
+  return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, stepTitle(step)])
+}
+
+/** One step for each policy, webhook or plugin. */
+function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const groups = Map.groupBy(steps, stepIdentity)
+  return [...groups.values()].flatMap(group => group.slice(0, 1))
+}
+
+/** The response to a dry run, compared with the predicted verdict. */
+export function dryRunResult(
+  answer: Pick<CheckAnswer, 'allowed' | 'code' | 'reason' | 'differences'>,
+  predicted: Trace['verdict'] | undefined,
+): string {
+  const { allowed, differences } = answer
+  const result = allowed ? 'allowed' : `denied (${statusText(answer)})`
+  if (differences.length > 0)
+    return `Dry run: ${result}, with ${counted(differences.length, 'difference')} from the prediction.`
+  return predicted === (allowed ? 'allowed' : 'denied')
+    ? `Dry run: ${result}, as predicted.`
+    : `Dry run: ${result}.`
+}

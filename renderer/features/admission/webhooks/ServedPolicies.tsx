@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { formatAddress } from '#renderer/routing/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from '../detail/Detail.module.css'
+
+const maxLinks = 20
+
+/** Links to the Kyverno or Gatekeeper policies that run when a webhook is called. */
+export function ServedPolicies({
+  context,
+  webhook,
+}: {
+  readonly context: ContextId
+  readonly webhook: string
+}): ReactNode {
+  const { value, error } = useStream('admission.catalog', { context })
+  if (value === null) return error === null ? 'Loading…' : 'Unknown'
+  const policies = value.policies.filter(({ webhooks }) => webhooks?.includes(webhook))
+  const isIncomplete =
+    value.isPartial || value.sources.some(({ state }) => state === 'loading' || state === 'unreadable')
+  if (policies.length === 0) return isIncomplete ? 'Unknown' : 'None'
+  return (
+    <span className={styles.row}>
+      {policies.slice(0, maxLinks).map(({ id, name }) => (
+        <a
+          key={id}
+          href={formatAddress({
+            view: 'policies',
+            context,
+            selection: { policy: id, binding: '', rules: [] },
+          })}
+        >
+          {visibleText(name)}
+        </a>
+      ))}
+      {policies.length > maxLinks && `and ${policies.length - maxLinks} more`}
+    </span>
+  )
+}

@@ -1,0 +1,117 @@
+import { type ReactNode, useState } from 'react'
+import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { statusLook } from '#renderer/components/problems/webhookStatus.ts'
+import { Age, Button, Chip, DefinitionList, Dialog, Section } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { askServersForFindings, useContextEntry, useFindings } from '#renderer/platform/live/index.ts'
+import type { ServingCertificate, WebhookTest } from '#shared/admission/health/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { errorMessage } from '#shared/errors/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from '../detail/Detail.module.css'
+import { ReadSecrets } from '../findings/ReadSecrets.tsx'
+
+interface WebhookStatusProps {
+  readonly context: ContextId
+  readonly entry: WebhookEntry
+}
+
+const outcomes = { passed: 'Test passed', failed: 'Test failed', unknown: 'Test inconclusive' }
+
+/** A webhook's status with its evidence and root cause, and the checks that the user can run. */
+export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode {
+  const view = useFindings(context).value
+  const { origin, isProtected } = useContextEntry(context) ?? {}
+  const [test, setTest] = useState<WebhookTest | null>(null)
+  const cause = useProblems(context)?.problems.find(({ chain }) =>
+    chain.some(
+      ({ ref }) => ref?.name === entry.ref.name && ref.resource.resource === entry.ref.resource.resource,
+    ),
+  )
+  const health = view?.webhooks.find(({ id }) => id === entry.id)
+  if (view === null || health === undefined) return null
+  const { meaning, label } = statusLook(health)
+  const facts = Object.entries({
+    [outcomes[test?.outcome ?? 'unknown']]: test?.message,
+    'Dry run': test?.request && `${test.request} · ${test.tookMs}\u00a0ms`,
+    'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
+    'Serving certificate': describeServing(health.serving),
+    'Latest warning': health.events[0]?.message,
+    'Metrics unavailable':
+      origin === 'kubeconfig' && view.measures.state === 'unreadable' && view.measures.error.message,
+  }).flatMap(([term, text]) => (text ? [{ term, description: visibleText(text) }] : []))
+  return (
+    <Section title="Status">
+      <p className={styles.text}>
+        <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}
+        {health.observedAt > 0 && (
+          <span className={styles.caption}>
+            {' '}
+            · <Age since={health.observedAt} /> ago
+          </span>
+        )}
+      </p>
+      <div className={styles.row}>
+        {origin === 'kubeconfig' && <TestButton context={context} entry={entry} onResult={setTest} />}
+        {origin === 'kubeconfig' && !isProtected && (
+          <span title="Performs a TLS handshake with one Pod of each webhook Service over a port forward">
+            <Button onPress={() => askServersForFindings(context)}>Check TLS</Button>
+          </span>
+        )}
+        <ReadSecrets context={context} view={view} />
+      </div>
+      <div aria-live="polite">{facts.length > 0 && <DefinitionList items={facts} />}</div>
+      {health.status === 'failing' && cause && <CauseNotice context={context} cause={cause} />}
+    </Section>
+  )
+}
+
+function describeServing(serving: ServingCertificate): string {
+  if (serving.state !== 'known') return serving.state === 'unknown' ? serving.why : ''
+  const faults = serving.faults.map(({ text }) => text).join(' ')
+  return `${faults || 'Trusted, and the DNS name matches.'} ${serving.foundBy}`
+}
+
+function TestButton({
+  context,
+  entry: { ref, webhook },
+  onResult,
+}: WebhookStatusProps & { readonly onResult: (test: WebhookTest | null) => void }): ReactNode {
+  const cluster = useContextEntry(context)
+  const [state, setState] = useState<'idle' | 'confirming' | 'running'>('idle')
+  const reset = (): void => setState('idle')
+  const run = (): void => {
+    if (state === 'running') return
+    setState('running')
+    onResult(null)
+    void engine
+      .call('admission.testWebhook', { context, ref, name: webhook.name, consented: state === 'confirming' })
+      .then(onResult, (error: unknown) => onResult({ outcome: 'unknown', message: errorMessage(error) }))
+      .finally(reset)
+  }
+  return (
+    <>
+      <Button onPress={cluster?.isProtected && state === 'idle' ? () => setState('confirming') : run}>
+        {state === 'running' ? 'Testing…' : 'Test'}
+      </Button>
+      {state === 'confirming' && (
+        <Dialog
+          title="Test a webhook in a read-only context?"
+          onClose={reset}
+          actions={
+            <>
+              <Button onPress={reset}>Cancel</Button>
+              <Button look="primary" autoFocus onPress={run}>
+                Run dry run
+              </Button>
+            </>
+          }
+        >
+          Gatehouse sends up to four dry-run create, update or delete requests to{' '}
+          {visibleText(cluster?.name ?? '')}. A dry run stores nothing, but it calls the cluster’s webhooks.
+        </Dialog>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,208 @@
+import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { statusLook, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { takesRowKeys } from '#renderer/components/table/index.ts'
+import { Chip } from '#renderer/components/ui/index.ts'
+import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
+import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { ProblemChips } from '../detail/ProblemList.tsx'
+import styles from './WebhookTable.module.css'
+
+export interface WebhookTableProps {
+  readonly webhooks: readonly WebhookEntry[]
+  readonly statuses: WebhookStatuses
+  readonly selected: string | null
+  /** The row that the address selects. It is scrolled into view. */
+  readonly linked: string | null
+  readonly onSelect: (id: string) => void
+  readonly onOpen: (entry: WebhookEntry) => void
+}
+
+const columns = [
+  { title: '#', look: styles.numberColumn },
+  { title: 'Webhook', look: styles.configurationColumn },
+  { title: 'Status', look: styles.statusColumn },
+  { title: 'Recent calls', look: styles.callsColumn },
+  { title: 'Latency', look: styles.callsColumn },
+  { title: 'Rules', look: styles.wordsColumn },
+  { title: 'On failure', look: styles.failureColumn },
+]
+
+const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
+  { phase: 'mutating', title: 'Mutating · called in sequence' },
+  { phase: 'validating', title: 'Validating · called in parallel' },
+]
+
+/** One row a webhook, in calling order. Arrow keys and `j` `k` `g` `G` walk through the rows. */
+export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, onOpen }: WebhookTableProps) {
+  const place = useRef<HTMLTableElement>(null)
+  const hasMoved = useRef(false)
+  useEffect(() => {
+    if (!hasMoved.current || selected === null) return
+    hasMoved.current = false
+    place.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
+  }, [selected])
+  useEffect(() => {
+    if (linked === null) return
+    place.current
+      ?.querySelector(`[data-webhook="${CSS.escape(linked)}"]`)
+      ?.scrollIntoView({ block: 'center' })
+  }, [linked])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
+    const at = webhooks.findIndex(entry => entry.id === selected)
+    const next = webhooks[movedRow(command, at, webhooks.length)]
+    const current = webhooks[at]
+    if (command === 'Enter' && current !== undefined) onOpen(current)
+    else if (next === undefined) return
+    else {
+      hasMoved.current = true
+      onSelect(next.id)
+    }
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <div className={styles.scroller}>
+      <table
+        className={styles.table}
+        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: its rows are chosen, which makes it a grid
+        role="grid"
+        aria-label="Webhooks in call order"
+        ref={place}
+        onKeyDown={onKeyDown}
+      >
+        <thead>
+          <tr>
+            {columns.map(({ title, look }) => (
+              <th key={title} scope="col" className={look}>
+                {title === '#' ? <abbr title="Position in call order">#</abbr> : title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {phases.map(({ phase, title }) => {
+          const rows = webhooks.filter(entry => entry.webhook.phase === phase)
+          if (rows.length === 0) return null
+          return (
+            <tbody key={phase}>
+              <tr className={styles.group}>
+                <th colSpan={columns.length} scope="colgroup">
+                  {title}
+                </th>
+              </tr>
+              {rows.map(entry => (
+                <WebhookRow
+                  key={entry.id}
+                  entry={entry}
+                  health={statuses.get(entry.id)}
+                  isSelected={entry.id === selected}
+                  onSelect={onSelect}
+                  onOpen={onOpen}
+                />
+              ))}
+            </tbody>
+          )
+        })}
+      </table>
+    </div>
+  )
+}
+
+function movedRow(key: string, at: number, count: number): number {
+  switch (key) {
+    case 'ArrowDown':
+    case 'nextRow':
+      return Math.min(count - 1, at + 1)
+    case 'ArrowUp':
+    case 'previousRow':
+      return Math.max(0, at - 1)
+    case 'Home':
+    case 'firstRow':
+      return 0
+    case 'End':
+    case 'lastRow':
+      return count - 1
+    default:
+      return -1
+  }
+}
+
+interface WebhookRowProps {
+  readonly entry: WebhookEntry
+  readonly health: WebhookHealth | undefined
+  readonly isSelected: boolean
+  readonly onSelect: (id: string) => void
+  readonly onOpen: (entry: WebhookEntry) => void
+}
+
+const maxProblems = 2
+
+function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowProps) {
+  const { webhook } = entry
+  const { meaning, label } = statusLook(health)
+  const { counts = {}, reason = '', isTotal = false } = health ?? {}
+  const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
+  const blocks = entry.problems.some(problem => problem.id === 'webhook-deadlock')
+  return (
+    <tr
+      className={isSelected ? styles.selected : styles.row}
+      aria-selected={isSelected}
+      data-webhook={entry.id}
+      {...(isSelected ? takesRowKeys : {})}
+      tabIndex={isSelected ? 0 : -1}
+      onClick={() => onSelect(entry.id)}
+      onDoubleClick={() => onOpen(entry)}
+    >
+      <td className={styles.number}>{webhook.phase === 'mutating' ? entry.position : ''}</td>
+      <td className={styles.configuration} title={webhook.configuration}>
+        {visibleText(webhook.configuration)}
+        <span className={styles.second} title={webhook.name}>
+          <BreakableName name={webhook.name} />
+        </span>
+      </td>
+      <td className={styles.status} title={reason}>
+        <Chip meaning={meaning}>{label}</Chip>
+        <ProblemChips problems={entry.problems} most={maxProblems} />
+        {(meaning === 'bad' || meaning === 'warning') && (
+          <span className={styles.second}>{visibleText(reason)}</span>
+        )}
+      </td>
+      <td
+        title={
+          isTotal ? 'Since the API server started' : 'In the last 10 minutes, since the webhook last changed'
+        }
+      >
+        {counts.calls?.toLocaleString('en') ?? '–'}
+        {isTotal && ' in total'}
+        {median && (
+          <span className={styles.second}>
+            {counts.denied && !counts.failed
+              ? `${counts.denied.toLocaleString('en')} denied`
+              : `${(counts.failed ?? 0).toLocaleString('en')} failed`}
+          </span>
+        )}
+      </td>
+      <td title="Median and p99">
+        {median ? formatLatency(median) : '–'}
+        {p99 && <span className={styles.second}>p99 {formatLatency(p99)}</span>}
+      </td>
+      <td className={styles.words}>
+        <span className={styles.first} title={entry.actsOn}>
+          {visibleText(entry.actsOn)}
+        </span>
+        <span className={`${styles.second} ${blocks ? styles.alarming : ''}`} title={entry.where}>
+          {visibleText(entry.where)}
+        </span>
+      </td>
+      <td className={styles.failure}>
+        <span className={styles.failurePolicy}>{webhook.failurePolicy.value}</span>{' '}
+        {webhook.timeoutSeconds.value} s
+      </td>
+    </tr>
+  )
+}

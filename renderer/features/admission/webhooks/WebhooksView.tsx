@@ -1,0 +1,215 @@
+import { useEffect, useMemo, useState } from 'react'
+import { useWebhookStatuses, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '#renderer/components/ui/index.ts'
+import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { SourceBanners, WholeState } from '#renderer/components/view/SourceBanners.tsx'
+import { default as styles } from '#renderer/components/view/View.module.css'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
+import { useLinkedSelection } from '../useLinkedSelection.ts'
+import {
+  noFilter,
+  nothingInWords,
+  resourceChoices,
+  severityOf,
+  shownInWords,
+  shownWebhooks,
+  type WebhookFilter,
+  waitingInWords,
+  wildcardsInWords,
+} from './acting.ts'
+import { Backends } from './Backends.tsx'
+import { WebhookDetail } from './WebhookDetail.tsx'
+import { WebhookTable } from './WebhookTable.tsx'
+
+interface WebhooksViewProps {
+  readonly context: ContextId
+  readonly selection?: WebhookSelection | undefined
+}
+
+const tabs = [
+  { id: 'admission', title: 'Admission webhooks' },
+  { id: 'backends', title: 'Conversion webhooks and APIServices' },
+]
+
+/** The servers that the API server calls. */
+export function WebhooksView({ context, selection }: WebhooksViewProps) {
+  const [tab, setTab] = useState('admission')
+  // A link to a webhook opens the tab that lists it.
+  const link = selection && `${selection.configuration} ${selection.webhook}`
+  useEffect(() => {
+    if (link !== undefined) setTab('admission')
+  }, [link])
+  const select = (id: string): void => {
+    if (selection !== undefined) navigate(addressOf.webhooks(context), { replace: true })
+    setTab(id)
+  }
+  return (
+    <div className={styles.view}>
+      <Tabs label="Webhook types" items={tabs} selected={tab} onSelect={select}>
+        {tab === 'admission' ? (
+          <AdmissionWebhooks context={context} selection={selection} />
+        ) : (
+          <Backends context={context} />
+        )}
+      </Tabs>
+    </div>
+  )
+}
+
+/** The webhooks of a context in calling order, with certificates, endpoints and problems, live. */
+function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
+  const { value, error } = useStream('admission.webhooks', { context })
+  if (value === null) {
+    return <Pending what="webhooks" error={error} />
+  }
+  // An empty view says by itself what it lacks.
+  return (
+    <div className={styles.view}>
+      {value.webhooks.length === 0 ? (
+        <WholeState
+          sources={value.sources}
+          plural="webhooks"
+          meaning="This cluster has no mutating or validating webhooks."
+        />
+      ) : (
+        <>
+          <SourceBanners context={context} sources={value.sources} error={error} />
+          <WebhookBody context={context} inventory={value} selection={selection} />
+        </>
+      )}
+    </div>
+  )
+}
+
+function isSelected({ webhook }: WebhookEntry, { webhook: name, configuration }: WebhookSelection): boolean {
+  return webhook.name === name && ['', `${webhook.phase}/${webhook.configuration}`].includes(configuration)
+}
+
+function WebhookBody({
+  context,
+  inventory,
+  selection,
+}: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
+  const linked = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
+  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
+  const setFilter = (next: WebhookFilter) => change({ filter: next })
+  const statuses = useWebhookStatuses(context)
+  const shown = useMemo(
+    () => shownWebhooks(inventory.webhooks, filter, statuses),
+    [inventory, filter, statuses],
+  )
+  const selected = shown.find(entry => entry.id === chosen) ?? shown[0] ?? null
+  return (
+    <>
+      {selection && linked === null && (
+        <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
+      )}
+      <WebhookToolbar {...{ inventory, filter, shown, statuses }} onChange={setFilter} />
+      {selected === null ? (
+        <EmptyState
+          title="No matching webhooks"
+          detail={nothingInWords(inventory.webhooks, filter)}
+          actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
+        />
+      ) : (
+        <SplitPane
+          isExpandable
+          direction="rows"
+          label="Resize details pane"
+          share={46}
+          first={
+            <WebhookTable
+              webhooks={shown}
+              statuses={statuses}
+              selected={selected.id}
+              linked={linked ?? null}
+              onSelect={id => change({ chosen: id })}
+              onOpen={entry => navigate(addressOf.object(context, entry.ref))}
+            />
+          }
+          second={<WebhookDetail context={context} entry={selected} />}
+        />
+      )}
+    </>
+  )
+}
+
+interface WebhookToolbarProps {
+  readonly inventory: WebhookInventory
+  readonly filter: WebhookFilter
+  readonly onChange: (filter: WebhookFilter) => void
+  readonly statuses: WebhookStatuses
+  readonly shown: readonly WebhookEntry[]
+}
+
+const operationOptions = [
+  { id: '', label: 'all' },
+  { id: 'CREATE', label: 'create' },
+  { id: 'UPDATE', label: 'update' },
+  { id: 'DELETE', label: 'delete' },
+  { id: 'CONNECT', label: 'connect' },
+]
+
+function WebhookToolbar({ inventory, filter, onChange, shown, statuses }: WebhookToolbarProps) {
+  const { webhooks, namespaces } = inventory
+  // The figures follow all that is chosen beside them.
+  const fitting = shownWebhooks(webhooks, { ...filter, only: 'all' })
+  const broken = fitting.filter(entry => severityOf(entry, statuses) === 'broken').length
+  const atRisk = fitting.filter(entry => severityOf(entry, statuses) === 'atRisk').length
+  const configurations = new Set(shown.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
+  const resources = useMemo(() => resourceChoices(webhooks).map(id => ({ id, label: id })), [webhooks])
+  const toggle = (only: WebhookFilter['only']) =>
+    onChange({ ...filter, only: filter.only === only ? 'all' : only })
+  return (
+    <div className={styles.toolbar}>
+      <FilterText
+        label="Filter webhooks"
+        value={filter.text}
+        onChange={text => onChange({ ...filter, text })}
+      />
+      <Select
+        label="Operation:"
+        options={operationOptions}
+        value={filter.operation}
+        onChange={operation => onChange({ ...filter, operation })}
+      />
+      <Select
+        label="Resource:"
+        options={[{ id: '', label: 'all' }, ...resources]}
+        value={filter.resource}
+        onChange={resource => onChange({ ...filter, resource })}
+      />
+      {namespaces !== null && (
+        <Select
+          label="Namespace:"
+          options={[{ id: '', label: 'all' }, ...namespaces.map(id => ({ id, label: id }))]}
+          value={filter.namespace}
+          onChange={namespace => onChange({ ...filter, namespace })}
+        />
+      )}
+      {(broken > 0 || filter.only === 'broken') && (
+        <Button look="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
+          <Chip meaning="bad">{broken} failing</Chip>
+        </Button>
+      )}
+      {(atRisk > 0 || filter.only === 'atRisk') && (
+        <Button look="quiet" isPressed={filter.only === 'atRisk'} onPress={() => toggle('atRisk')}>
+          <Chip meaning="warning">{atRisk} at risk</Chip>
+        </Button>
+      )}
+      <span className={styles.hint}>{waitingInWords(shown, filter)}</span>
+      <span className={styles.hint}>{wildcardsInWords(shown, filter)}</span>
+      <span className={styles.gap} />
+      <span className={styles.hint}>
+        {shownInWords(shown.length, webhooks.length)} · {counted(configurations, 'configuration')}
+      </span>
+    </div>
+  )
+}

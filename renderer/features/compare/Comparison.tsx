@@ -1,0 +1,123 @@
+import { type ReactNode, useMemo } from 'react'
+import { create } from 'zustand'
+import { DiffView } from '#renderer/components/diff/DiffView.tsx'
+import { unifiedPatch } from '#renderer/components/diff/patch.ts'
+import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
+import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import { changesOf, compareObjects, diffLines, type Overlooked, shapeOfSchema } from '#shared/diff/index.ts'
+import { type ContextId, formatPath, type KubeObject, ownValue, parseApiVersion } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { ChangeList } from './ChangeList.tsx'
+import styles from './Compare.module.css'
+import { changeRows } from './changeRows.ts'
+import { save } from './OverlookedBar.tsx'
+import { setPaths, useOverlooked, useRules } from './overlooked.ts'
+
+export interface ComparisonProps {
+  /** Context whose schema pairs the lists. */
+  readonly context: ContextId
+  /** Name of the kind in the rules; empty for none. */
+  readonly kind: string
+  readonly before: KubeObject
+  readonly after: KubeObject
+  readonly beforeLabel: string
+  readonly afterLabel: string
+  /** Stands at the end of its toolbar. */
+  readonly children?: ReactNode
+}
+
+const forms = [
+  { id: 'sides', label: 'Side by side' },
+  { id: 'unified', label: 'Unified' },
+  { id: 'paths', label: 'By path' },
+]
+/** The form that was chosen last holds for the next comparison too. */
+const useForm = create(() => ({ form: 'sides' }))
+
+/** Two objects side by side, in one column, or as the list of their differences. */
+export function Comparison({
+  context,
+  kind,
+  before,
+  after,
+  beforeLabel,
+  afterLabel,
+  children,
+}: ComparisonProps) {
+  const overlooked = useOverlooked(kind)
+  const { rows, changes } = useDifference(context, before, after, overlooked)
+  const paths = ownValue(useRules().paths, kind) ?? []
+  const { form } = useForm()
+  const listed = useMemo(
+    () => (form === 'paths' ? changeRows(changes, [before, after]) : []),
+    [form, changes, before, after],
+  )
+  const Diff = form === 'unified' ? UnifiedDiff : DiffView
+  return (
+    <section className={styles.filled} aria-label="Comparison">
+      <div className={styles.toolbar}>
+        <span className="hint-text">
+          {changes.length === 0 ? 'No differences' : counted(changes.length, 'difference')}
+        </span>
+        {changes.length > 0 && (
+          <>
+            <Select
+              label="View"
+              options={forms}
+              value={form}
+              onChange={id => useForm.setState({ form: id })}
+            />
+            <Button
+              onPress={() =>
+                void copyText(unifiedPatch(rows, `${after.metadata.name ?? after.kind}.yaml`), 'the patch')
+              }
+            >
+              Copy as patch
+            </Button>
+            <Menu
+              label="Ignore a field in all comparisons"
+              trigger={<Button>Ignore field</Button>}
+              entries={changes
+                .slice(0, mostFields)
+                .map(({ path }) => formatPath(path))
+                .map(field => ({
+                  id: field,
+                  label: field,
+                  run: () => save(setPaths(kind, [...paths, field])),
+                }))}
+            />
+          </>
+        )}
+        <span className="spacer" />
+        {children}
+      </div>
+      {listed.length > 0 ? (
+        <ChangeList rows={listed} />
+      ) : (
+        <Diff
+          key={`${beforeLabel} ${afterLabel}`}
+          rows={rows}
+          beforeLabel={beforeLabel}
+          afterLabel={afterLabel}
+          sameDetail="The compared fields are equal. Hidden or ignored fields may differ."
+        />
+      )}
+    </section>
+  )
+}
+
+/** Fields that a menu offers. */
+const mostFields = 100
+
+function useDifference(context: ContextId, before: KubeObject, after: KubeObject, overlooked: Overlooked) {
+  const { apiVersion, kind } = after
+  const { group, version } = parseApiVersion(apiVersion)
+  // Without a schema lists pair by the names of their items.
+  const schema = useCall('resources.schema', { context, group, version, kind }).value
+  return useMemo(() => {
+    const shape = schema === null ? undefined : shapeOfSchema(schema)
+    const node = compareObjects(before, after, overlooked, shape)
+    return { rows: diffLines(node), changes: changesOf(node) }
+  }, [before, after, overlooked, schema])
+}

@@ -1,0 +1,48 @@
+import { useState } from 'react'
+import { savingInFolder } from '#renderer/components/panels/saving.ts'
+import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+
+const formats = [
+  { id: 'csv', label: 'CSV…' },
+  { id: 'json', label: 'JSON…' },
+  { id: 'patch', label: 'Unified diff…' },
+] as const
+type Format = (typeof formats)[number]['id']
+
+/** The comparison as a file or on the clipboard. */
+export function DriftSave({ id }: { readonly id: string }) {
+  const [saving, setSaving] = useState<Format | null>(null)
+  const copy = async () => {
+    try {
+      const { text } = await engine.call('compare.exportDrift', { id, format: 'patch' })
+      await copyText(text, 'the diff')
+    } catch (error) {
+      announceError(error)
+    }
+  }
+  return (
+    <>
+      <Menu
+        label="Save comparison"
+        trigger={
+          <Button>
+            Save
+            <Icon name="chevronDown" />
+          </Button>
+        }
+        entries={[
+          ...formats.map(format => ({ ...format, run: () => setSaving(format.id) })),
+          { id: 'copy', label: 'Copy diff', icon: <Icon name="copy" />, run: () => void copy() },
+        ]}
+      />
+      {saving !== null && (
+        <SaveInFolder
+          title="Save comparison"
+          {...savingInFolder(folder => engine.call('compare.saveDrift', { id, format: saving, folder }))}
+          onClose={() => setSaving(null)}
+        />
+      )}
+    </>
+  )
+}

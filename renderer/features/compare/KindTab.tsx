@@ -1,0 +1,190 @@
+import { useMemo, useState } from 'react'
+import { column, type LocalRow } from '#renderer/components/table/index.ts'
+import {
+  Banner,
+  Button,
+  EmptyState,
+  FilterField,
+  MultiSelect,
+  useLater,
+} from '#renderer/components/ui/index.ts'
+import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { kindKey } from '#shared/diff/index.ts'
+import type { KindComparison, KindDifference } from '#shared/ipc/index.ts'
+import type { ContextId, Resource } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Compare.module.css'
+import { OverlookedBar } from './OverlookedBar.tsx'
+import { useOverlooked } from './overlooked.ts'
+import { RowComparison } from './RowComparison.tsx'
+import { RowsAndDetail } from './RowsAndDetail.tsx'
+import { ContextChoice, KindChoice, resourceId } from './SideChoice.tsx'
+import type { CompareTabProps } from './tab.ts'
+
+/** All objects of a kind in this context and another one: read once, and again when asked. */
+export function KindTab({ context, place, onChange }: CompareTabProps) {
+  const resource = resourceOf(place.kind)
+  const [round, setRound] = useState(0)
+  const [namespaces, setNamespaces] = useState<readonly string[]>([])
+  const { names } = useNamespaces([context, place.other])
+  const isNamespaced = useDiscovery(context)?.resources.some(
+    info => info.namespaced && resourceId(info) === place.kind,
+  )
+  const isReady = resource !== null && place.other !== ''
+  return (
+    <div className={styles.filled}>
+      <div className={styles.toolbar}>
+        <KindChoice
+          context={context}
+          value={resource}
+          onChange={chosen => onChange({ kind: resourceId(chosen) })}
+        />
+        <ContextChoice label="Compare with" value={place.other} onChange={other => onChange({ other })} />
+        {isNamespaced && (
+          <MultiSelect
+            label="Namespaces"
+            options={names.map(name => ({ id: name, label: name }))}
+            selected={namespaces}
+            onChange={setNamespaces}
+            noneText="all"
+            allowsOthers
+          />
+        )}
+        {isReady && <Button onPress={() => setRound(round + 1)}>Refresh</Button>}
+        <span className="spacer" />
+        <OverlookedBar kind={resource === null ? '' : kindKey(resource)} />
+      </div>
+      {isReady ? (
+        <Result
+          key={`${place.kind} ${place.other} ${round}`}
+          before={context}
+          after={place.other}
+          resource={resource}
+          namespaces={isNamespaced ? namespaces : []}
+        />
+      ) : (
+        <EmptyState
+          title="Select a kind and a second context"
+          detail="The comparison lists objects that differ between the two contexts or exist in only one of them."
+        />
+      )}
+    </div>
+  )
+}
+
+function resourceOf(text: string): Resource | null {
+  const [group = '', version = '', resource = ''] = text.split('/')
+  return version === '' || resource === '' ? null : { group, version, resource }
+}
+
+interface ResultProps {
+  readonly before: ContextId
+  readonly after: ContextId
+  readonly resource: Resource
+}
+
+function Result({
+  before,
+  after,
+  resource,
+  namespaces,
+}: ResultProps & { readonly namespaces: readonly string[] }) {
+  const overlooked = useOverlooked(kindKey(resource))
+  const asked = {
+    before,
+    after,
+    resource,
+    namespaces: [...namespaces],
+    overlooked: { ...overlooked, paths: [...overlooked.paths] },
+  }
+  const { value, error } = useStream('compare.kind', asked)
+  const isPatient = useLater(200)
+  if (error !== null) return <EmptyState meaning="bad" title="Comparison failed" detail={error.message} />
+  if (value === null || value.phase === 'reading')
+    return isPatient ? <EmptyState title="Loading…" detail={readSoFar(value)} /> : null
+  if (value.phase === 'failed')
+    return <EmptyState meaning="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
+  return <Differences comparison={value} before={before} after={after} resource={resource} />
+}
+
+function readSoFar(value: KindComparison | null): string {
+  return value === null
+    ? ''
+    : `Loaded ${value.read.before.toLocaleString('en')} objects from the first context and ${value.read.after.toLocaleString('en')} from the second`
+}
+
+const columns = [
+  column('Namespace'),
+  column('Name'),
+  column('State'),
+  column('Differences', 'integer'),
+  column('Fields'),
+]
+
+interface DifferencesProps extends ResultProps {
+  readonly comparison: KindComparison
+}
+
+function Differences({ comparison, before, after, resource }: DifferencesProps) {
+  const [filter, setFilter] = useState('')
+  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
+  const rows = useMemo(
+    () => comparison.rows.map(row => rowOf(row, names[0], names[1])),
+    [comparison, names[0], names[1]],
+  )
+  const { counts } = comparison
+  const total = counts.different + counts.onlyBefore + counts.onlyAfter
+  if (total === 0)
+    return (
+      <EmptyState
+        title="No differences"
+        detail={`Compared ${counted(counts.same, 'object')}. Hidden or ignored fields may differ.`}
+      />
+    )
+  return (
+    <>
+      <div className={styles.toolbar}>
+        <div className={styles.filter}>
+          <FilterField label="Filter differences" value={filter} onChange={setFilter} />
+        </div>
+        <span className="hint-text">
+          {`${counts.different} different · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
+        </span>
+      </div>
+      {total > rows.length && (
+        <Banner meaning="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${counted(total, 'difference')}.`}</Banner>
+      )}
+      <RowsAndDetail
+        label="Differences"
+        context={before}
+        columns={columns}
+        rows={rows}
+        filter={filter}
+        detail={chosen => {
+          const shown = comparison.rows.find(row => keyOf(row) === chosen)
+          if (shown === undefined)
+            return <EmptyState title="Select a row" detail="The two objects are shown side by side." />
+          const { namespace, name, state } = shown
+          return (
+            <RowComparison
+              key={chosen}
+              before={before}
+              after={after}
+              objectRef={{ resource, namespace, name }}
+              state={state}
+            />
+          )
+        }}
+      />
+    </>
+  )
+}
+
+const keyOf = ({ namespace, name }: KindDifference): string => `${namespace}|${name}`
+
+function rowOf(row: KindDifference, before: string, after: string): LocalRow {
+  const { namespace, name, state, changes, fields } = row
+  const word = state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? before : after}`
+  const cells = [namespace, name, word, state === 'different' ? changes : null, fields.join(', ')]
+  return { key: keyOf(row), namespace, name, cells, figures: {} }
+}

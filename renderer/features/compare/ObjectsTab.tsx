@@ -1,0 +1,86 @@
+import { Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { kindKey } from '#shared/diff/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import styles from './Compare.module.css'
+import { Comparison } from './Comparison.tsx'
+import { OverlookedBar } from './OverlookedBar.tsx'
+import { SideChoice } from './SideChoice.tsx'
+import type { CompareTabProps } from './tab.ts'
+import { type Side, useSide } from './useSide.ts'
+
+/** Any two of: objects of open contexts, their revisions, texts. */
+export function ObjectsTab({ context, place, onChange }: CompareTabProps) {
+  const before = useSide(context, place.before, 'before')
+  const after = useSide(context, place.after, 'after')
+  const swap = () => {
+    onChange({ before: place.after, after: place.before })
+    before.swapWith(after)
+  }
+  return (
+    <div className={styles.filled}>
+      <div className={styles.sides}>
+        <SideChoice
+          label="Before"
+          context={context}
+          side={before}
+          other={place.after}
+          onChange={side => onChange({ before: side })}
+        />
+        <Button look="quiet" label="Swap sides" onPress={swap}>
+          ⇄
+        </Button>
+        <SideChoice
+          label="After"
+          context={context}
+          side={after}
+          other={place.before}
+          onChange={side => onChange({ after: side })}
+        />
+      </div>
+      <Sides context={context} before={before} after={after} />
+    </div>
+  )
+}
+
+interface SidesProps {
+  readonly context: ContextId
+  readonly before: Side
+  readonly after: Side
+}
+
+function Sides({ context, before, after }: SidesProps) {
+  const isPatient = useLater(300)
+  for (const side of [before, after]) {
+    if (side.problem !== '')
+      return (
+        <EmptyState
+          meaning="bad"
+          title={`Could not load the “${side === before ? 'Before' : 'After'}” object`}
+          detail={side.problem}
+        />
+      )
+  }
+  if (before.isMissing || after.isMissing)
+    return (
+      <EmptyState
+        title="Select two objects to compare"
+        detail="Each side can be a live object, an earlier revision, a file or pasted YAML."
+      />
+    )
+  if (before.object === null || after.object === null)
+    return isPatient ? <EmptyState title="Loading…" /> : null
+  const ref = after.ref ?? before.ref
+  const kind = ref === null || (before.text !== null && after.text !== null) ? '' : kindKey(ref.resource)
+  return (
+    <Comparison
+      context={after.context || context}
+      kind={kind}
+      before={before.object}
+      after={after.object}
+      beforeLabel={before.label}
+      afterLabel={after.label}
+    >
+      <OverlookedBar kind={kind} />
+    </Comparison>
+  )
+}

@@ -1,0 +1,119 @@
+import { useState } from 'react'
+import { announceError, Button, Dialog, TextField } from '#renderer/components/ui/index.ts'
+import { parseIgnored } from '#shared/diff/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
+import styles from './Compare.module.css'
+import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
+
+/** Switches for what is overlooked, and the paths that a person chose. */
+export function OverlookedBar({ kind }: { readonly kind: string }) {
+  const { serverFields, defaults, paths } = useOverlooked(kind)
+  const [isOpen, setIsOpen] = useState(false)
+  return (
+    <div className={styles.choices}>
+      <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>
+        Hide server-set fields
+      </Button>
+      <Button isPressed={defaults} onPress={() => save(choose({ defaults: !defaults }))}>
+        Hide defaults
+      </Button>
+      <Button onPress={() => setIsOpen(true)}>
+        {paths.length === 0 ? 'Ignored fields…' : `Ignored fields (${paths.length})…`}
+      </Button>
+      {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
+    </div>
+  )
+}
+
+export function save(saving: Promise<unknown>): void {
+  saving.catch(announceError)
+}
+
+interface PathsDialogProps {
+  readonly kind: string
+  readonly onClose: () => void
+}
+
+function PathsDialog({ kind, onClose }: PathsDialogProps) {
+  const { paths } = useRules()
+  return (
+    <Dialog title="Ignored fields" onClose={onClose} primary={{ text: 'Close', onPress: onClose }}>
+      <p className="hint-text">
+        These fields are ignored in all comparisons. Examples: spec.replicas, metadata.annotations["a/b"],
+        spec.containers[*].image.
+      </p>
+      {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(each => (
+        <Paths
+          key={each}
+          kind={each}
+          title={`Ignore for ${each || 'all kinds'}`}
+          paths={ownValue(paths, each) ?? []}
+          autoFocus={each === kind}
+        />
+      ))}
+    </Dialog>
+  )
+}
+
+interface PathsProps {
+  readonly kind: string
+  readonly title: string
+  readonly paths: readonly string[]
+  readonly autoFocus: boolean
+}
+
+function Paths({ kind, title, paths, autoFocus }: PathsProps) {
+  const [text, setText] = useState('')
+  const isPath = parseIgnored(text) !== null
+  const add = () => {
+    if (!isPath) return
+    save(setPaths(kind, [...paths, text.trim()]))
+    setText('')
+  }
+  return (
+    <section className={styles.rules} aria-label={title}>
+      <TextField
+        label={title}
+        value={text}
+        onChange={setText}
+        onSubmit={add}
+        placeholder="spec.replicas"
+        error={
+          text === '' || isPath
+            ? undefined
+            : 'Invalid field path. Use dots between field names and brackets for list items.'
+        }
+        isMono
+        autoFocus={autoFocus}
+        after={
+          <Button isDisabled={!isPath} onPress={add}>
+            Add
+          </Button>
+        }
+      />
+      {paths.length > 0 && (
+        <ul>
+          {paths.map(path => (
+            <li key={path}>
+              <code>{path}</code>
+              <Button
+                look="quiet"
+                label={`Stop ignoring ${path}`}
+                onPress={() =>
+                  save(
+                    setPaths(
+                      kind,
+                      paths.filter(other => other !== path),
+                    ),
+                  )
+                }
+              >
+                Remove
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  )
+}

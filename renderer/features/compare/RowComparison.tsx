@@ -1,0 +1,52 @@
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { kindKey } from '#shared/diff/index.ts'
+import type { KindDifference } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { Comparison } from './Comparison.tsx'
+import { problemOf } from './useSide.ts'
+
+export interface RowComparisonProps {
+  readonly before: ContextId
+  readonly after: ContextId
+  readonly objectRef: ObjectRef
+  readonly state: KindDifference['state']
+}
+
+/** One object in two contexts, live. */
+export function RowComparison({ before, after, objectRef, state }: RowComparisonProps) {
+  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
+  const left = useStream('objects.watch', state === 'onlyAfter' ? null : { context: before, ref: objectRef })
+  const right = useStream('objects.watch', state === 'onlyBefore' ? null : { context: after, ref: objectRef })
+  if (state !== 'different') {
+    const [has, lacks] = state === 'onlyBefore' ? names : [names[1], names[0]]
+    return (
+      <EmptyState
+        title={`Exists only in ${has}`}
+        detail={`${objectRef.resource.resource} “${objectRef.name}” was not found in ${lacks}.`}
+        actions={
+          <Button
+            onPress={() => navigate(addressOf.object(state === 'onlyBefore' ? before : after, objectRef))}
+          >
+            Open
+          </Button>
+        }
+      />
+    )
+  }
+  const problem = problemOf(left) || problemOf(right)
+  if (problem !== '') return <EmptyState meaning="bad" title="Could not load the object" detail={problem} />
+  const [old, now] = [left.value?.object ?? null, right.value?.object ?? null]
+  if (old === null || now === null) return null
+  return (
+    <Comparison
+      context={after}
+      kind={kindKey(objectRef.resource)}
+      before={old}
+      after={now}
+      beforeLabel={names[0]}
+      afterLabel={names[1]}
+    />
+  )
+}

@@ -1,0 +1,219 @@
+import { useState } from 'react'
+import { Button, ContextName, SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import { YamlEditor } from '#renderer/components/yaml/index.ts'
+import { useContextList, useDiscovery, useSessions, useStream } from '#renderer/platform/live/index.ts'
+import type { ComparedObject } from '#renderer/routing/index.ts'
+import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { decodeText } from '#shared/manifest/encoding.ts'
+import styles from './Compare.module.css'
+import type { Side } from './useSide.ts'
+
+export interface SideChoiceProps {
+  readonly label: string
+  /** Of the view. */
+  readonly context: ContextId
+  readonly side: Side
+  /** The other side: its kind and name are taken over where this one has none yet. */
+  readonly other: ComparedObject
+  readonly onChange: (side: ComparedObject) => void
+}
+
+const sources = [
+  { id: 'object', label: 'Live object' },
+  { id: 'text', label: 'YAML or file' },
+] as const
+
+/** What one side is: an object of an open context with its revisions, or a text. */
+export function SideChoice(props: SideChoiceProps) {
+  const { label, side } = props
+  const change = (next: ComparedObject) => {
+    // A revision is of one object.
+    side.choose('')
+    props.onChange(next)
+  }
+  return (
+    <fieldset className={styles.side} aria-label={label}>
+      <div className={styles.choices}>
+        <Select
+          label={label}
+          options={sources}
+          value={side.text === null ? 'object' : 'text'}
+          onChange={id => side.setText(id === 'text' ? '' : null)}
+        />
+        {side.text === null && <ObjectChoice {...props} onChange={change} />}
+        {side.text !== null && <FileButton onText={side.setText} />}
+        {side.choices.length > 1 && (
+          <Select
+            label={side.text === null ? 'Revision' : 'Object'}
+            options={side.choices}
+            value={side.choices.some(({ id }) => id === side.chosen) ? side.chosen : ''}
+            onChange={side.choose}
+          />
+        )}
+      </div>
+      {side.text !== null && (
+        <div className={styles.text}>
+          <YamlEditor
+            label={`${label} YAML`}
+            text={side.text}
+            onChange={side.setText}
+            placeholder="Paste YAML or JSON"
+          />
+        </div>
+      )}
+    </fieldset>
+  )
+}
+
+function ObjectChoice({ context, side, other, onChange }: SideChoiceProps) {
+  const resource = side.ref?.resource ?? other.ref?.resource ?? null
+  const [chosen, setChosen] = useState<Resource | null>(null)
+  const kind = chosen ?? resource
+  const inContext = side.context === context ? '' : side.context
+  const choose = (to: ContextId) => {
+    const next = to === context ? '' : to
+    // The same object in another context is what is meant most often.
+    onChange({ context: next, ref: side.ref ?? other.ref })
+  }
+  return (
+    <>
+      <ContextChoice value={side.context} onChange={choose} />
+      <KindChoice context={side.context} value={kind} onChange={setChosen} />
+      <NameChoice
+        key={kind === null ? '' : kind.resource}
+        context={side.context}
+        resource={kind}
+        value={side.ref === null ? '' : nameId(side.ref.namespace, side.ref.name)}
+        onChange={(namespace, name) => {
+          if (kind !== null) onChange({ context: inContext, ref: { resource: kind, namespace, name } })
+          setChosen(null)
+        }}
+      />
+    </>
+  )
+}
+
+interface ContextChoiceProps {
+  readonly label?: string
+  readonly value: ContextId
+  readonly onChange: (context: ContextId) => void
+}
+
+/** The open contexts; others would have to be opened, which nobody asked for. */
+export function ContextChoice({ label = 'Context', value, onChange }: ContextChoiceProps) {
+  const entries = useContextList()?.contexts ?? []
+  const open = new Set(
+    (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context),
+  )
+  const options = entries
+    .filter(({ id }) => open.has(id))
+    .map(entry => ({
+      id: entry.id,
+      label: entry.label,
+      content: <ContextName entry={entry} />,
+      words: [entry.name.toLowerCase()],
+    }))
+  return (
+    <SearchSelect
+      label={label}
+      options={options}
+      value={value}
+      onChange={onChange}
+      noneText="not selected"
+      note="Only open contexts are listed. To compare with another context, open it first."
+    />
+  )
+}
+
+export interface KindChoiceProps {
+  readonly context: ContextId
+  readonly value: Resource | null
+  readonly onChange: (resource: Resource) => void
+}
+
+export function KindChoice({ context, value, onChange }: KindChoiceProps) {
+  const kinds = (useDiscovery(context)?.resources ?? []).filter(isListed)
+  return (
+    <SearchSelect
+      label="Kind"
+      options={kinds.map(info => ({
+        id: resourceId(info),
+        label: info.kind,
+        detail: info.group,
+        words: [info.resource, ...info.shortNames],
+      }))}
+      value={value === null ? '' : resourceId(value)}
+      noneText="not selected"
+      onChange={id => {
+        const found = kinds.find(info => resourceId(info) === id)
+        if (found !== undefined)
+          onChange({ group: found.group, version: found.version, resource: found.resource })
+      }}
+    />
+  )
+}
+
+const isListed = ({ preferred, verbs }: ResourceInfo): boolean => preferred && verbs.includes('list')
+
+export function resourceId({ group, version, resource }: Resource): string {
+  return [group, version, resource].join('/')
+}
+
+interface NameChoiceProps {
+  readonly context: ContextId
+  readonly resource: Resource | null
+  readonly value: string
+  readonly onChange: (namespace: string, name: string) => void
+}
+
+/** Names offered at once; typing narrows them. */
+const mostNames = 100
+
+function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
+  const [text, setText] = useState('')
+  const { value: frame } = useStream(
+    'tables.view',
+    resource === null
+      ? null
+      : {
+          sources: [{ context, resource, namespaces: [] }],
+          ...{ labelSelector: '', fieldSelector: '', filter: text.slice(0, 250) },
+          ...{ sort: { column: 'Name', descending: false }, window: { start: 0, count: mostNames } },
+        },
+  )
+  return (
+    <SearchSelect
+      label="Name"
+      options={(frame?.rows ?? []).map(({ namespace, name }) => ({
+        id: nameId(namespace, name),
+        label: name,
+        detail: namespace,
+        words: [text],
+      }))}
+      value={value}
+      noneText={resource === null ? 'select a kind first' : 'not selected'}
+      onText={setText}
+      onChange={id => {
+        const [namespace = '', ...name] = id.split('|')
+        onChange(namespace, name.join('|'))
+      }}
+    />
+  )
+}
+
+const nameId = (namespace: string, name: string): string => `${namespace}|${name}`
+
+/** A file of the person's machine, read by the page. */
+function FileButton({ onText }: { readonly onText: (text: string) => void }) {
+  const choose = () => {
+    const input = document.createElement('input')
+    input.type = 'file'
+    input.accept = '.yaml,.yml,.json'
+    input.onchange = async () => {
+      const [file] = input.files ?? []
+      if (file !== undefined) onText(decodeText(new Uint8Array(await file.arrayBuffer())).text)
+    }
+    input.click()
+  }
+  return <Button onPress={choose}>Open file…</Button>
+}

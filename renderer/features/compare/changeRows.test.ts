@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest'
+import { changesOf, compareObjects } from '#shared/diff/index.ts'
+import { changeRows } from './changeRows.ts'
+
+it('what others put into a webhook is told with its manager', () => {
+  const entry = (manager: string, fields: object) => ({
+    manager,
+    fieldsV1: { 'f:webhooks': { 'k:{"name":"a"}': fields } },
+  })
+  const managedFields = [
+    entry('helm', { '.': {}, 'f:name': {} }),
+    entry('injector', { 'f:clientConfig': { 'f:caBundle': {} } }),
+    entry('enforcer', { 'f:namespaceSelector': {} }),
+  ]
+  const wanted = {
+    apiVersion: 'v1',
+    kind: 'A',
+    metadata: { name: 'a' },
+    webhooks: [{ name: 'a', namespaceSelector: { a: 1 } }],
+  }
+  const live = {
+    ...wanted,
+    metadata: { name: 'a', managedFields },
+    webhooks: [{ name: 'a', namespaceSelector: { a: 2 }, clientConfig: { caBundle: 'x' } }],
+  }
+  const changes = changesOf(compareObjects(wanted, live, { serverFields: true, defaults: true, paths: [] }))
+  expect(changeRows(changes, [wanted, live])).toEqual([
+    ['webhooks[name=a].clientConfig', 'absent', '{"caBundle":"x"}', 'injector'],
+    ['webhooks[name=a].namespaceSelector.a', '1', '2', 'enforcer'],
+  ])
+})

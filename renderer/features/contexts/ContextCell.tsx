@@ -1,0 +1,56 @@
+import { CellContent, type ShownColumn } from '#renderer/components/table/index.ts'
+import { Chip, Icon } from '#renderer/components/ui/index.ts'
+import { useSession } from '#renderer/platform/live/index.ts'
+import type { ContextEntry, Row } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Contexts.module.css'
+import { shortPath, statusChips } from './rows.ts'
+
+export interface ContextCellProps {
+  readonly entry: ContextEntry
+  readonly row: Row
+  readonly column: ShownColumn
+}
+
+/** One cell of the list of contexts. */
+export function ContextCell({ entry, row, column }: ContextCellProps) {
+  if (column.type === 'name') return <NameCell entry={entry} />
+  const cell = column.type === 'cell' ? row.cells[column.index] : null
+  switch (column.name) {
+    case 'File':
+      return <span title={entry.source}>{visibleText(shortPath(String(cell)))}</span>
+    case 'Read-only':
+      return entry.isProtected ? <Lock /> : null
+    case 'Status':
+      return <StatusCell entry={entry} />
+    default:
+      return <CellContent column="" cell={cell} />
+  }
+}
+
+function NameCell({ entry }: { readonly entry: ContextEntry }) {
+  return (
+    <>
+      <span className={styles.dot} data-context-colour={entry.colour} />
+      <span className={styles.name} title={entry.name}>
+        {entry.label}
+      </span>
+    </>
+  )
+}
+
+function StatusCell({ entry }: { readonly entry: ContextEntry }) {
+  return statusChips(entry, useSession(entry.id) ?? undefined).map(({ text, meaning, tooltip }) => (
+    <Chip key={text} meaning={meaning} title={tooltip ?? text}>
+      {text}
+    </Chip>
+  ))
+}
+
+function Lock() {
+  return (
+    <span className={styles.lock} title="Writes to this context are blocked">
+      <Icon name="lock" /> read-only
+    </span>
+  )
+}

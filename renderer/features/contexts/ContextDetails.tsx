@@ -1,0 +1,155 @@
+import type { ReactNode } from 'react'
+import { requestClose } from '#renderer/components/panels/closing.ts'
+import {
+  Age,
+  Button,
+  Checkbox,
+  Chip,
+  copyText,
+  type Definition,
+  DefinitionList,
+  Icon,
+  Menu,
+  Section,
+} from '#renderer/components/ui/index.ts'
+import { useSnapshot } from '#renderer/platform/live/index.ts'
+import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './ContextDetails.module.css'
+import { ContextOptions } from './ContextOptions.tsx'
+import { assumeComplete, contextActions } from './contextActions.ts'
+import { originText, signInText, statusOf } from './rows.ts'
+
+export interface ContextDetailsProps {
+  readonly entry: ContextEntry | undefined
+  readonly session: SessionState | undefined
+  readonly onOpen: (entry: ContextEntry) => void
+  readonly onConfigure: (entry: ContextEntry) => void
+}
+
+/** All that is known of one context without contacting it, and what can be chosen for it. */
+export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextDetailsProps) {
+  if (entry === undefined) {
+    return (
+      <aside className={styles.details} aria-label="Context details">
+        <p className="hint-text">Select a context to see its details.</p>
+      </aside>
+    )
+  }
+  const isOpen = session !== undefined && session.phase !== 'closed'
+  const state = statusOf(entry, session)
+  const origin = originText(entry)
+  return (
+    <aside className={styles.details} aria-label="Context details" data-context-colour={entry.colour}>
+      <div className={styles.head}>
+        <h2 className={styles.title}>{entry.label}</h2>
+        <div className={styles.chips}>
+          {origin !== null && <Chip>{origin}</Chip>}
+          {entry.isProtected && (
+            <Chip>
+              <Icon name="lock" /> read-only
+            </Chip>
+          )}
+          {entry.isCurrent && <Chip>current</Chip>}
+          {state !== null && entry.problem === undefined && <Chip meaning={state.meaning}>{state.text}</Chip>}
+        </div>
+      </div>
+      <div className={styles.actions}>
+        <Button look="primary" keys="↵" onPress={() => onOpen(entry)}>
+          {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
+        </Button>
+        {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
+        <Menu
+          label={`Actions for ${entry.label}`}
+          trigger={
+            <Button>
+              More
+              <Icon name="chevronDown" />
+            </Button>
+          }
+          entries={contextActions({ entry, session, open: onOpen, configure: onConfigure })}
+        />
+      </div>
+      {entry.problem !== undefined && <p className={styles.problem}>{visibleText(entry.problem.message)}</p>}
+      <DefinitionList items={factsOf(entry)} />
+      {entry.borrowed.length > 0 && (
+        <Section title="Entries from other kubeconfig files">
+          <ul className={styles.lines}>
+            {entry.borrowed.map(line => (
+              <li key={line}>{visibleText(line)}</li>
+            ))}
+          </ul>
+        </Section>
+      )}
+      {entry.origin === 'snapshot' && <DumpFacts entry={entry} isOpen={isOpen} />}
+      <Section title="Context settings">
+        <ContextOptions entry={entry} />
+      </Section>
+    </aside>
+  )
+}
+
+function factsOf(entry: ContextEntry): readonly Definition[] {
+  const isKubeconfig = entry.origin === 'kubeconfig'
+  const facts: readonly (Definition | null)[] = [
+    entry.name === entry.label
+      ? null
+      : { term: 'Full name', description: <Copied text={entry.name} what="context name" /> },
+    entry.server === ''
+      ? null
+      : { term: 'API server', description: <Copied text={entry.server} what="API server URL" /> },
+    isKubeconfig ? { term: 'Cluster', description: <code>{visibleText(entry.cluster)}</code> } : null,
+    isKubeconfig ? { term: 'User', description: <code>{visibleText(entry.user)}</code> } : null,
+    isKubeconfig ? { term: 'Authentication', description: signInText(entry) } : null,
+    entry.namespace === '' ? null : { term: 'Namespace', description: <code>{entry.namespace}</code> },
+    isKubeconfig ? { term: 'File', description: <Copied text={entry.source} what="path" /> } : null,
+    entry.needsConsent && entry.consentQuestion !== undefined
+      ? { term: 'Needs confirmation', description: entry.consentQuestion }
+      : null,
+    {
+      term: 'Last opened',
+      description:
+        entry.lastOpened === undefined ? (
+          'never'
+        ) : (
+          <>
+            <Age since={entry.lastOpened} /> ago
+          </>
+        ),
+    },
+  ]
+  return facts.filter(fact => fact !== null)
+}
+
+function DumpFacts({ entry, isOpen }: { readonly entry: ContextEntry; readonly isOpen: boolean }) {
+  const snapshot = useSnapshot(entry.id)
+  if (snapshot === null) return null
+  return (
+    <Section title="Source files">
+      <ul className={styles.lines}>
+        {snapshot.paths.map(path => (
+          <li key={path}>{visibleText(path)}</li>
+        ))}
+      </ul>
+      <Checkbox
+        isChecked={snapshot.assumeComplete === true}
+        onChange={isChecked => assumeComplete(entry.id, isChecked, isOpen)}
+        description="Treat the files as the whole cluster. Kinds without objects are empty instead of unknown."
+      >
+        Assume complete
+      </Checkbox>
+    </Section>
+  )
+}
+
+/** A value in the monospace face with a button that copies it. */
+function Copied({ text, what }: { readonly text: string; readonly what: string }): ReactNode {
+  return (
+    <span className={styles.copied}>
+      <code>{visibleText(text)}</code>
+      <Button look="quiet" label={`Copy ${what}`} onPress={() => void copyText(text, what)}>
+        <Icon name="copy" />
+      </Button>
+    </span>
+  )
+}

@@ -1,0 +1,136 @@
+import { type KeyboardEvent, useState } from 'react'
+import { openFilesToApply } from '#renderer/components/panels/review.ts'
+import { announce, Button, ConfirmDialog, Icon, PathField } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { usePathCompletions, whenListed } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { ApplyFiles } from './ApplyFiles.tsx'
+import styles from './Dump.module.css'
+
+export interface DumpDialogProps {
+  readonly paths: readonly string[]
+  readonly onClose: () => void
+}
+
+/** Names the files, folders and archives that are opened together as one context. */
+export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
+  const [paths, setPaths] = useState(first)
+  const [typed, setTyped] = useState('')
+  const [error, setError] = useState<string>()
+  const [isBusy, setIsBusy] = useState(false)
+  const completions = usePathCompletions(typed)
+  const all = withPath(paths, typed)
+  const add = () => {
+    setPaths(all)
+    setTyped('')
+    setError(undefined)
+  }
+  const go = async (how: (paths: readonly string[]) => Promise<void>) => {
+    if (all.length === 0) return setError('Enter the path of a file, folder or archive.')
+    setIsBusy(true)
+    try {
+      await how(all)
+      onClose()
+    } catch (problem) {
+      setError(errorBody(problem).message)
+    }
+    setIsBusy(false)
+  }
+  const open = () => go(openDump)
+  // Enter in the empty field goes on with what was named already.
+  const submit = () => (typed.trim() === '' ? void open() : add())
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    void open()
+  }
+  return (
+    <ConfirmDialog
+      title="Open snapshot or YAML"
+      isWide
+      onClose={onClose}
+      actions={
+        <ApplyFiles
+          isDisabled={isBusy}
+          onApply={context => void go(chosen => openFilesToApply(context, chosen))}
+        />
+      }
+      primary={{
+        text: all.length > 1 ? `Open ${all.length} files and folders` : 'Open',
+        keys: 'Mod ↵',
+        isDisabled: isBusy || all.length === 0,
+        onPress: () => void open(),
+      }}
+    >
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
+      <div className={styles.form} onKeyDown={onKeyDown}>
+        <p className={styles.note}>
+          Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
+          <code>cluster-info dump</code>. You can add files, folders, and tar.gz or zip archives. A snapshot
+          is read-only and stays on this computer. If you choose to apply the files, they open in the editor
+          first.
+        </p>
+        {paths.length > 0 && (
+          <ul className={styles.paths} aria-label="Paths to open">
+            {paths.map(path => (
+              <li key={path} className={styles.path}>
+                <code>{visibleText(path)}</code>
+                <Button
+                  look="quiet"
+                  label={`Remove ${path}`}
+                  onPress={() => setPaths(paths.filter(other => other !== path))}
+                >
+                  <Icon name="close" />
+                </Button>
+              </li>
+            ))}
+          </ul>
+        )}
+        <div className={styles.entry}>
+          <PathField
+            label={paths.length === 0 ? 'Path' : 'Additional path'}
+            value={typed}
+            completions={completions}
+            placeholder="~/Downloads/must-gather.tar.gz"
+            hint={
+              <>
+                A local path (<code>~/</code> is your home folder). Press Tab to complete the path, the arrow
+                keys to select a suggestion, and Enter to add the path.
+              </>
+            }
+            error={error}
+            autoFocus
+            onChange={value => {
+              setTyped(value)
+              setError(undefined)
+            }}
+            onSubmit={submit}
+          />
+          <Button isDisabled={typed.trim() === ''} onPress={add}>
+            <Icon name="plus" />
+            Add
+          </Button>
+        </div>
+      </div>
+    </ConfirmDialog>
+  )
+}
+
+function withPath(paths: readonly string[], typed: string): readonly string[] {
+  const path = typed.trim()
+  return path === '' || paths.includes(path) ? paths : [...paths, path]
+}
+
+/** Lists the paths as a context, goes there and has it read. @throws AppError for a path that is not there */
+export async function openDump(paths: readonly string[]): Promise<void> {
+  const { context } = await engine.call('snapshots.add', { paths: [...paths] })
+  await whenListed(context)
+  navigate(addressOf.context(context))
+  // How the reading goes is told by its context; only what keeps it from starting is said here.
+  engine.call('contexts.open', { context }).catch((error: unknown) => {
+    const body = errorBody(error)
+    if (body.kind !== 'cancelled') announce(body.message)
+  })
+}

@@ -1,0 +1,38 @@
+import { type DragEvent, type ReactNode, useState } from 'react'
+import { announce } from '#renderer/components/ui/index.ts'
+import { pathOfFile } from '#renderer/platform/bridge/index.ts'
+import { showDoor } from './doors.ts'
+import { droppedPaths } from './droppedPaths.ts'
+import styles from './FileDrop.module.css'
+
+/** Takes files that are dropped anywhere on it as a dump, where the host says where they lie. */
+export function FileDrop({ children }: { readonly children: ReactNode }) {
+  const [isOver, setIsOver] = useState(false)
+  const onDragOver = (event: DragEvent) => {
+    if (!['Files', 'text/uri-list'].some(type => event.dataTransfer.types.includes(type))) return
+    event.preventDefault()
+    setIsOver(true)
+  }
+  const onDragLeave = (event: DragEvent) => {
+    if (event.relatedTarget instanceof Node && event.currentTarget.contains(event.relatedTarget)) return
+    setIsOver(false)
+  }
+  const onDrop = (event: DragEvent) => {
+    event.preventDefault()
+    setIsOver(false)
+    const paths = droppedPaths(event.dataTransfer, pathOfFile)
+    if (paths.length > 0) showDoor('dump', paths)
+    else announce('The browser does not provide the paths of dropped files. Enter the path instead.')
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is a second way; the button is the first
+    <div className={styles.place} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
+      {children}
+      {isOver && (
+        <div className={styles.sign}>
+          Drop YAML files, a folder or an archive to open as a snapshot or apply to a cluster
+        </div>
+      )}
+    </div>
+  )
+}

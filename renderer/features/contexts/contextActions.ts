@@ -1,0 +1,116 @@
+import { requestClose } from '#renderer/components/panels/closing.ts'
+import { copyLink } from '#renderer/components/panels/copyLink.ts'
+import { announce, announceError, copyText, type MenuEntry } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { changeSettings, currentSettings } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { type ContextEntry, type SessionState, type Settings, withProtection } from '#shared/ipc/index.ts'
+import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
+
+export interface ContextActionSources {
+  readonly entry: ContextEntry
+  readonly session: SessionState | undefined
+  readonly open: (entry: ContextEntry) => void
+  /** Shows the settings of the context: colour, protection, default namespaces. */
+  readonly configure: (entry: ContextEntry) => void
+}
+
+/** What can be done with one context, as a menu. */
+export function contextActions(sources: ContextActionSources): readonly MenuEntry[] {
+  const { entry, session, open, configure } = sources
+  const settings = currentSettings()
+  const isOpen = session !== undefined && session.phase !== 'closed'
+  const hasConsent = settings?.consents.includes(entry.id) ?? false
+  const canProtect = entry.origin === 'kubeconfig'
+  const byName = settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
+  return [
+    { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
+    { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
+    { id: 'configure', label: 'Context settings…', run: () => configure(entry) },
+    ...(canProtect
+      ? [
+          {
+            id: 'protect',
+            label: entry.isProtected ? 'Allow writes' : 'Make read-only',
+            // Protected by a pattern: that is taken back in the settings, as it holds for others too.
+            isDisabled: byName || entry.writeBlock !== undefined,
+            run: () => protect(entry, !entry.isProtected),
+          },
+        ]
+      : []),
+    ...(hasConsent
+      ? [{ id: 'forget', label: 'Revoke confirmation', run: () => forgetConsent(entry.id) }]
+      : []),
+    {
+      id: 'address',
+      label: 'Copy link',
+      run: () => copyLink(addressOf.context(entry.id)),
+    },
+    {
+      id: 'server',
+      label: 'Copy API server URL',
+      isDisabled: entry.server === '',
+      run: () => void copyText(entry.server, 'API server URL'),
+    },
+    ...(entry.origin === 'kubeconfig'
+      ? [
+          {
+            id: 'file',
+            label: 'Copy kubeconfig path',
+            run: () => void copyText(entry.source, 'path'),
+          },
+        ]
+      : []),
+    ...(entry.origin === 'snapshot'
+      ? [{ id: 'remove', label: 'Remove snapshot', run: () => removeDump(entry) }]
+      : []),
+  ]
+}
+
+export function closeContext(context: ContextId): void {
+  engine.call('contexts.close', { context }).catch(announceError)
+}
+
+export function removeDump(entry: ContextEntry): void {
+  engine
+    .call('snapshots.remove', { context: entry.id })
+    .then(() => announce(`Removed ${entry.label} from the list. Its files were not deleted.`), announceError)
+}
+
+/** Changing the assumption closes the snapshot, so an open snapshot is opened again. */
+export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: boolean): void {
+  engine
+    .call('snapshots.assumeComplete', { context, assumeComplete: isComplete })
+    .then(() => (isOpen ? engine.call('contexts.open', { context }) : null))
+    .catch(announceError)
+}
+
+export function protect(entry: ContextEntry, isProtected: boolean): void {
+  save({ protectedIds: withProtection(currentSettings()?.protectedIds ?? [], entry, isProtected) })
+  announce(isProtected ? `${entry.label} is read-only` : `Writes to ${entry.label} are allowed`)
+}
+
+export function forgetConsent(context: ContextId): void {
+  save({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
+  announce('Confirmation revoked. Gatehouse will ask for confirmation the next time you open this context.')
+}
+
+export function chooseAlias(context: ContextId, alias: string): void {
+  const { [context]: _before, ...others } = currentSettings()?.contextAliases ?? {}
+  save({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
+}
+
+/** @param colour null: derived from the name */
+export function chooseColour(context: ContextId, colour: number | null): void {
+  const { [context]: _before, ...others } = currentSettings()?.colours ?? {}
+  save({ colours: colour === null ? others : { ...others, [context]: colour } })
+}
+
+/** An empty list is stored too: it overrides the kubeconfig's namespace with all namespaces. */
+export function chooseNamespaces(context: ContextId, namespaces: readonly string[]): void {
+  save({ defaultNamespaces: { ...currentSettings()?.defaultNamespaces, [context]: [...namespaces] } })
+}
+
+export function save(change: Partial<Settings>): void {
+  changeSettings(change).catch(announceError)
+}

@@ -1,0 +1,115 @@
+import { useState } from 'react'
+import { announce, CodeBlock, ConfirmDialog, Dialog } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Contexts.module.css'
+
+export interface Opening {
+  /** Opens a context; where something must be said or asked first, a dialog does. */
+  readonly open: (entry: ContextEntry) => void
+  readonly asked: ContextEntry | null
+  readonly consent: () => void
+  readonly cancel: () => void
+}
+
+/**
+ * Opening contexts with what may stand between: broken entries, and credentials of another file.
+ * Whoever `stays` is not led to the context that was opened.
+ */
+export function useOpenContext({ stays = false }: { readonly stays?: boolean } = {}): Opening {
+  const [asked, setAsked] = useState<ContextEntry | null>(null)
+  const start = async (entry: ContextEntry, hasConsent: boolean) => {
+    try {
+      if (hasConsent) await engine.call('contexts.consent', { context: entry.id })
+      const opened = engine.call('contexts.open', { context: entry.id })
+      // Reading a dump takes its time, and its context shows how far it is.
+      if (entry.origin === 'snapshot' && !stays) navigate(addressOf.context(entry.id))
+      await opened
+      if (!stays) navigate(addressOf.context(entry.id))
+    } catch (error) {
+      const body = errorBody(error)
+      if (body.kind !== 'cancelled') announce(body.message)
+    }
+  }
+  return {
+    asked,
+    open: entry => {
+      if (entry.problem !== undefined || entry.needsConsent) setAsked(entry)
+      else void start(entry, false)
+    },
+    consent: () => {
+      if (asked !== null) void start(asked, true)
+      setAsked(null)
+    },
+    cancel: () => setAsked(null),
+  }
+}
+
+export function OpenDialog({ opening }: { readonly opening: Opening }) {
+  const { asked, cancel, consent } = opening
+  if (asked === null) return null
+  if (asked.problem !== undefined)
+    return <ProblemDialog entry={asked} problem={asked.problem} onClose={cancel} />
+  return <ConsentDialog entry={asked} onCancel={cancel} onAgree={consent} />
+}
+
+interface ConsentProps {
+  readonly entry: ContextEntry
+  readonly onCancel: () => void
+  readonly onAgree: () => void
+}
+
+/** Asks once, in the words of main: credentials that leave their file, or a program that is run. */
+function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
+  const mixes = entry.borrowed.length > 0
+  return (
+    <ConfirmDialog
+      title={mixes ? 'Use credentials from another file?' : 'Run the credential plugin in this kubeconfig?'}
+      onClose={onCancel}
+      primary={{ text: 'Allow and open', onPress: onAgree }}
+    >
+      <p>
+        Context <strong>{visibleText(entry.name)}</strong> is defined in{' '}
+        <code>{visibleText(entry.source)}</code>. {mixes && 'It uses entries from another file. '}{' '}
+        {visibleText(entry.consentQuestion ?? '')}
+      </p>
+      {mixes && (
+        <ul className={styles.lines}>
+          {entry.borrowed.map(line => (
+            <li key={line}>{visibleText(line)}</li>
+          ))}
+        </ul>
+      )}
+      <p className="hint-text">
+        Select “Allow and open” only if you trust the kubeconfig file. If someone sent you the file, select
+        Cancel. Gatehouse saves your confirmation. You can revoke it in the context details or in Settings.
+      </p>
+    </ConfirmDialog>
+  )
+}
+
+interface ProblemProps {
+  readonly entry: ContextEntry
+  readonly problem: AppErrorBody
+  readonly onClose: () => void
+}
+
+function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
+  return (
+    <Dialog
+      title={`Cannot open ${entry.label}`}
+      onClose={onClose}
+      primary={{ text: 'Close', onPress: onClose }}
+    >
+      <p>{visibleText(problem.message)}</p>
+      {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
+      <p className="hint-text">
+        Fix the context in <code>{visibleText(entry.source)}</code>, then open it again. The file is reloaded
+        automatically.
+      </p>
+    </Dialog>
+  )
+}

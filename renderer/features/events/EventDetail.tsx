@@ -1,0 +1,60 @@
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
+import { Age, Chip, DefinitionList, momentText } from '#renderer/components/ui/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { EventGroup } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import styles from './Events.module.css'
+
+export interface EventDetailProps {
+  readonly context: ContextId
+  readonly group: EventGroup
+}
+
+/** One group of events in full. */
+export function EventDetail({ context, group }: EventDetailProps) {
+  const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
+  return (
+    <aside className={styles.detail} aria-label="Event details">
+      <div className={styles.head}>
+        <h2 className={styles.reason}>{visibleText(reason)}</h2>
+        <Chip meaning={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>
+          {type}
+        </Chip>
+      </div>
+      <p className={styles.message}>
+        <LinkedMessage context={context} namespace={namespace} text={message} />
+      </p>
+      <DefinitionList
+        items={[
+          {
+            term: kind === '' ? 'Object' : visibleText(kind),
+            description:
+              subject === null ? (
+                <span className={styles.mono}>{visibleText(name)}</span>
+              ) : (
+                <a className={styles.mono} href={addressOf.object(context, subject, 'events')}>
+                  {visibleText(name)}
+                </a>
+              ),
+          },
+          ...(namespace === '' ? [] : [{ term: 'Namespace', description: visibleText(namespace) }]),
+          { term: 'Last seen', description: <Moment at={last} /> },
+          { term: 'First seen', description: <Moment at={first} /> },
+          { term: 'Count', description: count.toLocaleString() },
+          ...(events > 1
+            ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]
+            : []),
+          ...(source === '' ? [] : [{ term: 'Reported by', description: visibleText(source) }]),
+        ]}
+      />
+    </aside>
+  )
+}
+
+function Moment({ at }: { readonly at: number }) {
+  return (
+    <span>
+      <Age since={at} /> ago, {momentText(at)}
+    </span>
+  )
+}

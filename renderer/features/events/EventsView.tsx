@@ -1,0 +1,156 @@
+import { useMemo, useState } from 'react'
+import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { Banner, Chip, EmptyState, SplitPane, useIsWider, useLater } from '#renderer/components/ui/index.ts'
+import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
+import styles from '#renderer/components/view/SourceView.module.css'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { isNotInDump } from '#shared/errors/index.ts'
+import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { EventDetail } from './EventDetail.tsx'
+import { EventFilters, noFilter } from './EventFilters.tsx'
+import { useEventGroups } from './useEventGroups.ts'
+
+const columns = [
+  column('Last seen', 'date'),
+  column('Type'),
+  column('Reason'),
+  column('Name'),
+  column('Message'),
+  column('Count', 'integer', 'Total number of occurrences'),
+  column('Kind'),
+  column('Namespace'),
+  column('First seen', 'date'),
+]
+/** The details pane has the other fields. */
+const narrowColumns = columns.slice(0, 5)
+const newestFirst = { column: 'Last seen', descending: false }
+/** Where the detail fits beside the list. Pixels. */
+const roomy = 1150
+
+/** Events of the cluster, live: those alike in one row each. */
+export function EventsView({ context }: { readonly context: ContextId }) {
+  const [filter, setFilter] = useState<EventFilter>(noFilter)
+  const { value, error } = useEventGroups(context, filter)
+  const isPatient = useLater(200)
+  if (value === null) {
+    if (error !== null)
+      return <EmptyState meaning="bad" title="Could not load events" detail={error.message} />
+    return isPatient ? <EmptyState title="Loading events…" /> : null
+  }
+  return (
+    <>
+      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
+      <Page context={context} events={value} filter={filter} onFilter={setFilter} />
+    </>
+  )
+}
+
+interface PageProps {
+  readonly context: ContextId
+  readonly events: EventGroups
+  readonly filter: EventFilter
+  readonly onFilter: (filter: EventFilter) => void
+}
+
+function Page({ context, events, filter, onFilter }: PageProps) {
+  const name = useContextEntry(context)?.label ?? context
+  const [active, setActive] = useState<string | null>(null)
+  const isRoomy = useIsWider(roomy)
+  const group = events.groups.find(({ id }) => id === active) ?? null
+  const detail = group === null ? null : <EventDetail context={context} group={group} />
+  return (
+    <div className={styles.view}>
+      <h1 className="visually-hidden">{`Events of ${name}`}</h1>
+      <EventFilters events={events} filter={filter} onFilter={onFilter} />
+      <EventNotes events={events} />
+      <SplitPane
+        direction={isRoomy ? 'columns' : 'rows'}
+        label="Resize details pane"
+        share={isRoomy ? 26 : 30}
+        first={<EventTable context={context} events={events} onActive={setActive} />}
+        second={detail}
+      />
+    </div>
+  )
+}
+
+function EventNotes({ events: { source, groups, matching, omitted } }: Pick<PageProps, 'events'>) {
+  const isCut = matching > groups.length
+  if (source.state === 'live' && source.error === null && !isCut && omitted === 0) return null
+  return (
+    <div className={styles.notes}>
+      <SourceNotes sources={[source]} />
+      {isCut && (
+        <p className={styles.note}>
+          {`Showing the newest ${groups.length.toLocaleString()} of ${matching.toLocaleString()} rows. Use a filter to find the others.`}
+        </p>
+      )}
+      {omitted > 0 && (
+        <p className={styles.note}>
+          <Chip meaning="warning">incomplete</Chip>
+          {`${omitted.toLocaleString()} events are not shown because Gatehouse keeps only a limited number of events.`}
+        </p>
+      )}
+    </div>
+  )
+}
+
+interface EventTableProps extends Pick<PageProps, 'context' | 'events'> {
+  readonly onActive: (id: string | null) => void
+}
+
+function EventTable({ context, events, onActive }: EventTableProps) {
+  const rows = useMemo(() => events.groups.map(rowOf), [events.groups])
+  const isRoomy = useIsWider(1400)
+  const open = ({ key }: LocalRow) => {
+    const subject = events.groups.find(({ id }) => id === key)?.subject ?? null
+    if (subject !== null) navigate(addressOf.object(context, subject, 'events'))
+  }
+  if (rows.length === 0) return <EmptyState {...emptyOf(events)} />
+  return (
+    <LocalTable
+      label="Events"
+      context={context}
+      columns={isRoomy ? columns : narrowColumns}
+      rows={rows}
+      firstSort={newestFirst}
+      onOpen={open}
+      onActive={row => onActive(row?.key ?? null)}
+    />
+  )
+}
+
+function rowOf(group: EventGroup): LocalRow {
+  const { id, last, type, count, reason, namespace, kind, name, message, first } = group
+  return {
+    key: id,
+    namespace,
+    name,
+    cells: [last, type, reason, name, message, count, kind, namespace, first],
+    figures: {},
+  }
+}
+
+function emptyOf({ source, total }: EventGroups) {
+  if (total > 0) return { title: 'No events match the filter', detail: 'Change or clear the filter.' }
+  switch (source.state) {
+    case 'loading':
+      return { title: 'Loading events…' }
+    case 'unreadable':
+      return {
+        meaning: 'unknown' as const,
+        title: isNotInDump(source.error) ? 'The snapshot contains no events' : 'Could not list events',
+        detail: source.error?.message,
+      }
+    case 'notServed':
+      return { meaning: 'unknown' as const, title: 'This cluster does not serve events' }
+    case 'live':
+    case 'stale':
+      return {
+        title: 'No events',
+        detail: 'By default, Kubernetes keeps events for one hour. New events appear here automatically.',
+      }
+  }
+}

@@ -1,0 +1,157 @@
+import {
+  Button,
+  Checkbox,
+  Chip,
+  CodeBlock,
+  copyText,
+  Icon,
+  KeyHint,
+  Section,
+} from '#renderer/components/ui/index.ts'
+import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
+import type { ApiOperation, RequestPreview } from '#shared/ipc/index.ts'
+import styles from './Explorer.module.css'
+import { MethodMark } from './MethodMark.tsx'
+import type { Sending } from './useSending.ts'
+
+interface RequestProps {
+  readonly operation: ApiOperation
+  readonly preview: RequestPreview | null
+  readonly sending: Sending
+  /** Null while the request is not whole. */
+  readonly onSend: (() => void) | null
+  readonly reveal: boolean
+  readonly onReveal: (reveal: boolean) => void
+}
+
+/** What is asked for, and the button that asks: in sight wherever the form is. */
+export function RequestHead({ operation, preview, sending, onSend, reveal, onReveal }: RequestProps) {
+  const isSecret = operation.group === '' && operation.resource === 'secrets'
+  const route = preview?.route ?? 'read'
+  return (
+    <header className={styles.head}>
+      <div className={styles.headLine}>
+        <h2 className={styles.title}>
+          <MethodMark method={operation.method} />
+          <code>{operation.path}</code>
+          {operation.isDeprecated && <Chip meaning="warning">deprecated</Chip>}
+        </h2>
+        {sending.isBusy ? (
+          <Button onPress={sending.stop}>Stop</Button>
+        ) : (
+          <Button look="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
+            {sendText(route)} <KeyHint keys="Mod ↵" />
+          </Button>
+        )}
+      </div>
+      <p className={styles.faint}>{routeText(operation, route)}</p>
+      {isSecret && (
+        <Checkbox isChecked={reveal} onChange={onReveal}>
+          Show Secret values
+        </Checkbox>
+      )}
+    </header>
+  )
+}
+
+/** The request as it will be sent, and how others would send it. */
+export function RequestText({
+  preview,
+  error,
+}: {
+  readonly preview: RequestPreview | null
+  readonly error: AppErrorBody | null
+}) {
+  const problems = preview?.problems ?? []
+  return (
+    <Section title="Request">
+      {preview !== null && (
+        <div className={styles.request}>
+          <Line title="HTTP" text={`${preview.method} ${preview.path}`} />
+          <Line
+            title="kubectl"
+            text={preview.kubectl}
+            none={
+              problems.length > 0
+                ? 'Fix the request errors to see this command.'
+                : 'kubectl has no equivalent command.'
+            }
+          />
+          <Line title="curl" text={preview.curl} />
+        </div>
+      )}
+      {error !== null && <p className={styles.problem}>{error.message}</p>}
+      {problems.length > 0 && (
+        <ul className={styles.missing}>
+          {problems.map(({ parameter, message }) => (
+            <li key={`${parameter} ${message}`}>{message}</li>
+          ))}
+        </ul>
+      )}
+    </Section>
+  )
+}
+
+function sendText(route: RequestPreview['route']): string {
+  switch (route) {
+    case 'read':
+      return 'Send'
+    case 'stream':
+      return 'Follow'
+    case 'channel':
+      return 'Connect'
+    case 'plan':
+      return 'Review…'
+    default:
+      return assertNever(route)
+  }
+}
+
+function routeText({ method }: ApiOperation, route: RequestPreview['route']): string {
+  switch (route) {
+    case 'read':
+      return method === 'GET' ? 'Read-only request.' : 'This request does not change the cluster.'
+    case 'stream':
+      return 'Streams the response until you stop it.'
+    case 'channel':
+      return method === 'POST'
+        ? 'Connects over WebSocket with GET instead of POST, because POST requires the SPDY protocol.'
+        : 'Connects over WebSocket. Not available in read-only contexts.'
+    case 'plan':
+      return 'This request can change the cluster. You review it before it is sent.'
+    default:
+      return assertNever(route)
+  }
+}
+
+function Line({
+  title,
+  text,
+  none = '',
+}: {
+  readonly title: string
+  readonly text: string
+  readonly none?: string
+}) {
+  return (
+    <div className={styles.line}>
+      <span className={styles.lineTitle}>{title}</span>
+      {text === '' ? (
+        <span className={styles.faint}>{none}</span>
+      ) : (
+        <>
+          <div className={styles.lineText}>
+            <CodeBlock label={title}>{text}</CodeBlock>
+          </div>
+          <Button
+            look="quiet"
+            label={`Copy ${title}`}
+            onPress={() => void copyText(text, `the ${title} request`)}
+          >
+            <Icon name="copy" />
+          </Button>
+        </>
+      )}
+    </div>
+  )
+}

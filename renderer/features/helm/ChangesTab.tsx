@@ -1,0 +1,87 @@
+import { type ReactNode, useState } from 'react'
+import { Chip, EmptyState } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { useCall } from '#renderer/platform/live/index.ts'
+import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { DiffList } from './DiffList.tsx'
+import styles from './Helm.module.css'
+import { InvalidDocuments, type RevisionProps, RevisionSelect, statusText } from './parts.tsx'
+
+interface ChangesTabProps extends RevisionProps {
+  readonly revisions: readonly HelmRevision[]
+}
+
+/** The diff between a revision and another one, by default the previous. */
+export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabProps): ReactNode {
+  const [chosen, setChosen] = useState<number | null>(null)
+  const others = revisions.filter(each => each.revision !== revision.revision)
+  const base =
+    others.find(each => (chosen === null ? each.revision < revision.revision : each.revision === chosen)) ??
+    null
+  const { value, error } = useCall('helm.diff', {
+    context,
+    before: base?.storage ?? null,
+    after: revision.storage,
+    reveal,
+  })
+  return (
+    <>
+      <div className={styles.toolbar}>
+        <RevisionSelect
+          label="Compare with"
+          revisions={others}
+          value={base}
+          onChange={setChosen}
+          isOptional
+        />
+        {value !== null && (
+          <span className={styles.note}>
+            {`${counted(value.changes.length, 'change')}, ${counted(value.unchangedObjects, 'unchanged object')}`}
+          </span>
+        )}
+      </div>
+      {value === null ? (
+        <Pending what="changes" error={error} />
+      ) : (
+        <Changes diff={value} beforeLabel={labelOf(base)} afterLabel={labelOf(revision)} />
+      )}
+    </>
+  )
+}
+
+function labelOf(revision: HelmRevision | null): string {
+  if (revision === null) return 'No revision'
+  return revision.chart === ''
+    ? `Revision ${revision.revision}`
+    : `Revision ${revision.revision} · ${revision.chart}`
+}
+
+interface ChangesProps {
+  readonly diff: HelmDiff
+  readonly beforeLabel: string
+  readonly afterLabel: string
+}
+
+function Changes({ diff, ...labels }: ChangesProps): ReactNode {
+  const entries = diff.changes.map(({ title, change, rows }) => ({
+    title,
+    rows: change === 'kept' ? null : rows,
+    note:
+      change === 'kept' ? 'Left the release, but stays in the cluster (helm.sh/resource-policy: keep).' : '',
+    chip: <Chip>{statusText(change)}</Chip>,
+  }))
+  return (
+    <>
+      <InvalidDocuments count={diff.invalidDocuments} />
+      {entries.length === 0 ? (
+        <EmptyState
+          title="No changes"
+          detail="The values, objects and hooks of the two revisions are equal."
+        />
+      ) : (
+        <DiffList entries={entries} {...labels} />
+      )}
+    </>
+  )
+}

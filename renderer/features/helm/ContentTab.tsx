@@ -1,0 +1,70 @@
+import { lazy, type ReactNode, Suspense, useState } from 'react'
+import { Button, Checkbox, CodeBlock, copyText, EmptyState } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { useCall } from '#renderer/platform/live/index.ts'
+import styles from './Helm.module.css'
+import type { RevisionProps } from './parts.tsx'
+
+const YamlEditor = lazy(async () => ({
+  default: (await import('#renderer/components/yaml/index.ts')).YamlEditor,
+}))
+
+const labels = { values: 'Values', manifest: 'Manifest', hooks: 'Hooks', notes: 'Notes' } as const
+
+export const isContentTab = (tab: string): tab is keyof typeof labels => Object.hasOwn(labels, tab)
+
+interface ContentTabProps extends RevisionProps {
+  readonly tab: keyof typeof labels
+  readonly onReveal: () => void
+}
+
+/** The output of `helm get values`, `manifest`, `hooks` or `notes`. */
+export function ContentTab({ context, revision, reveal, tab, onReveal }: ContentTabProps): ReactNode {
+  const { value, error } = useCall('helm.content', { context, storage: revision.storage, reveal })
+  const [withDefaults, setWithDefaults] = useState(false)
+  if (value === null) return <Pending what={`the ${tab}`} error={error} />
+  const text = value[tab === 'values' && withDefaults ? 'computedValues' : tab]
+  if (text === null)
+    return (
+      <EmptyState
+        title="Notes are hidden"
+        detail="Charts can print passwords in their notes."
+        actions={<Button onPress={onReveal}>Reveal notes</Button>}
+      />
+    )
+  const what = tab === 'values' && !withDefaults ? 'user-supplied values' : tab
+  return (
+    <>
+      <div className={styles.toolbar}>
+        {tab === 'values' && (
+          <Checkbox isChecked={withDefaults} onChange={setWithDefaults}>
+            Include chart defaults
+          </Checkbox>
+        )}
+        <span className={styles.description}>
+          {!reveal &&
+            tab !== 'notes' &&
+            (tab === 'values' ? 'Text and values that look secret are hidden.' : 'Secret data is hidden.')}
+        </span>
+        <Button isDisabled={text === ''} onPress={() => void copyText(text, `the ${tab}`)}>
+          Copy
+        </Button>
+      </div>
+      {text === '' ? <EmptyState title={`No ${what}`} /> : <Text label={labels[tab]} text={text} />}
+    </>
+  )
+}
+
+function Text({ label, text }: { readonly label: string; readonly text: string }): ReactNode {
+  if (label === labels.notes)
+    return (
+      <div className={styles.diffs}>
+        <CodeBlock label={label}>{text}</CodeBlock>
+      </div>
+    )
+  return (
+    <Suspense>
+      <YamlEditor label={label} text={text} placeholder="" isReadOnly onChange={() => undefined} />
+    </Suspense>
+  )
+}

@@ -1,0 +1,128 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import {
+  column,
+  filteredRows,
+  focusRows,
+  type LocalRow,
+  LocalTable,
+} from '#renderer/components/table/index.ts'
+import { Banner, Button, EmptyState, FilterField, useIsWider } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Helm.module.css'
+import { gapText, StaleBanner, statusText } from './parts.tsx'
+
+const columns = [
+  column('Namespace'),
+  column('Name'),
+  column('Status'),
+  column('Revision', 'integer'),
+  column('Chart'),
+  column('App version'),
+  column('Updated', 'date'),
+  column('Message'),
+]
+/** A narrow window leaves the room to the message. The release's page has the other fields. */
+const narrowed = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
+const narrowColumns = narrowed(columns)
+const byName = { column: 'Name', descending: false }
+
+function rowOf(release: HelmRevision): LocalRow {
+  const { namespace, name, status, revision, chart, appVersion, updated, description, error } = release
+  const state =
+    release.failure?.code === 'releasePending'
+      ? 'Stuck'
+      : status.startsWith('pending')
+        ? 'Pending'
+        : statusText(status)
+  return {
+    key: `${namespace}/${name}`,
+    namespace,
+    name,
+    cells: [
+      namespace,
+      name,
+      state,
+      revision,
+      chart,
+      appVersion,
+      updated || null,
+      error?.message ?? (release.upgradeBlocker || description),
+    ],
+    figures: {},
+  }
+}
+
+export function ReleaseList({ context }: { readonly context: ContextId }): ReactNode {
+  const { value, error } = useStream('helm.releases', { context })
+  const [filter, setFilter] = useState('')
+  const all = useMemo(() => value?.revisions.map(rowOf) ?? [], [value])
+  const isWide = useIsWider(1200)
+  const rows = useMemo(
+    () => filteredRows(all, filter).map(row => (isWide ? row : { ...row, cells: narrowed(row.cells) })),
+    [all, filter, isWide],
+  )
+  if (value === null || (value.isLoading && all.length === 0))
+    return <Pending what="Helm releases" error={error} />
+  const total = counted(all.length, 'release')
+  return (
+    <div className={styles.page}>
+      <div className={styles.toolbar}>
+        <h1 className={styles.listTitle}>Helm releases</h1>
+        <div className={styles.filter}>
+          <FilterField label="Filter releases" value={filter} onChange={setFilter} onSubmit={focusRows} />
+        </div>
+        {all.length > 0 && (
+          <span className={styles.note}>
+            {rows.length === all.length ? total : `${rows.length} of ${total}`}
+          </span>
+        )}
+      </div>
+      <StaleBanner value={value} error={error} />
+      {value.gap !== null && all.length > 0 && (
+        <Banner meaning="unknown">
+          {value.gap.kind === 'denied'
+            ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
+            : `This list may be incomplete. ${gapText(value.gap)}`}
+        </Banner>
+      )}
+      {rows.length === 0 ? (
+        <NoRows value={value} onClear={() => setFilter('')} />
+      ) : (
+        <LocalTable
+          label="Helm releases"
+          context={context}
+          columns={isWide ? columns : narrowColumns}
+          rows={rows}
+          firstSort={byName}
+          onOpen={({ namespace, name }) => navigate(addressOf.helm(context, namespace, name))}
+        />
+      )}
+    </div>
+  )
+}
+
+function NoRows({
+  value,
+  onClear,
+}: {
+  readonly value: HelmRevisions
+  readonly onClear: () => void
+}): ReactNode {
+  if (value.revisions.length > 0)
+    return <EmptyState title="No matching releases" actions={<Button onPress={onClear}>Show all</Button>} />
+  if (value.gap !== null)
+    return (
+      <EmptyState meaning="unknown" title="Could not list all Helm releases" detail={gapText(value.gap)} />
+    )
+  return (
+    <EmptyState
+      title="No Helm releases"
+      detail="Releases appear here after helm install. Argo CD renders charts without creating releases, so look for its applications in the Map."
+    />
+  )
+}

@@ -1,0 +1,167 @@
+import { type ReactNode, useState } from 'react'
+import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { type HelmResource, type HelmRevision, problemsOf } from '#shared/ipc/index.ts'
+import { applicationGroupId } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { ChangesTab } from './ChangesTab.tsx'
+import { ContentTab, isContentTab } from './ContentTab.tsx'
+import styles from './Helm.module.css'
+import { HistoryTab } from './HistoryTab.tsx'
+import { gapText, RevisionSelect, StaleBanner, StatusChip } from './parts.tsx'
+import { DriftTab, ResourcesTab } from './ResourceTabs.tsx'
+
+export interface ReleasePageProps {
+  readonly context: ContextId
+  readonly namespace: string
+  readonly name: string
+  readonly tab: string
+}
+
+const tabTitles = ['Changes', 'Resources', 'Drift', 'History', 'Values', 'Manifest', 'Hooks', 'Notes']
+
+export function ReleasePage(props: ReleasePageProps): ReactNode {
+  const { context, namespace, name } = props
+  const { value, error } = useStream('helm.history', { context, namespace, name })
+  const latest = value?.revisions[0]
+  if (value === null || value.isLoading) return <Pending what="the release" error={error} />
+  if (latest === undefined)
+    return (
+      <EmptyState
+        meaning={value.gap === null ? undefined : 'unknown'}
+        title={value.gap === null ? 'Release not found' : 'Could not read the release'}
+        detail={
+          value.gap === null
+            ? `Namespace ${namespace} has no Helm release named ${name}.`
+            : gapText(value.gap)
+        }
+        actions={<a href={addressOf.helm(context)}>All releases</a>}
+      />
+    )
+  return (
+    <div className={styles.page}>
+      <StaleBanner value={value} error={error} />
+      <Release {...props} latest={latest} revisions={value.revisions} />
+    </div>
+  )
+}
+
+interface ReleaseProps extends ReleasePageProps {
+  readonly latest: HelmRevision
+  readonly revisions: readonly HelmRevision[]
+}
+
+function Release({ context, namespace, name, tab, latest, revisions }: ReleaseProps): ReactNode {
+  const [reveal, setReveal] = useState(false)
+  // Leaving the page hides the values again.
+  if (!useIsViewActive() && reveal) setReveal(false)
+  /** Null follows the latest revision. */
+  const [chosen, setChosen] = useState<number | null>(null)
+  const revision = revisions.find(each => each.revision === chosen) ?? latest
+  const choose = (number: number): void => setChosen(number === latest.revision ? null : number)
+  const resources = useStream('helm.resources', { context, storage: revision.storage, reveal })
+  const items = tabTitles.map(title => ({
+    id: title.toLowerCase(),
+    title,
+    badge: tabBadge(title, resources.value?.resources ?? []),
+  }))
+  const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
+  const select = (id: string): void =>
+    navigate(addressOf.helm(context, namespace, name, id), { replace: true })
+  // The header already shows a failure that has no further cause.
+  const cause = problemsOf(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
+    ({ responsible }) => responsible.kind !== 'HelmRelease',
+  )
+  const shown = { context, revision, reveal }
+  const showChanges = (number: number): void => {
+    choose(number)
+    select('changes')
+  }
+  return (
+    <>
+      <Header context={context} latest={latest}>
+        <RevisionSelect label="Revision" revisions={revisions} value={revision} onChange={choose} />
+        <Button onPress={() => setReveal(!reveal)}>{reveal ? 'Hide values' : 'Reveal values'}</Button>
+      </Header>
+      {cause && (
+        <div className={styles.cause}>
+          <CauseNotice context={context} cause={cause} />
+        </div>
+      )}
+      {latest.upgradeBlocker !== '' && (
+        <Banner meaning={latest.failure ? 'bad' : 'warning'}>{latest.upgradeBlocker}</Banner>
+      )}
+      {revision !== latest && (
+        <Banner meaning="unknown" actions={<Button onPress={() => setChosen(null)}>Show latest</Button>}>
+          {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
+        </Banner>
+      )}
+      <Tabs label="Release" items={items} selected={selected} onSelect={select}>
+        {selected === 'changes' && <ChangesTab key={revision.revision} {...shown} revisions={revisions} />}
+        {selected === 'resources' && (
+          <ResourcesTab {...shown} {...resources} onDrift={() => select('drift')} />
+        )}
+        {selected === 'drift' && <DriftTab {...shown} {...resources} />}
+        {selected === 'history' && (
+          <HistoryTab context={context} revisions={revisions} onChanges={showChanges} />
+        )}
+        {isContentTab(selected) && <ContentTab {...shown} tab={selected} onReveal={() => setReveal(true)} />}
+      </Tabs>
+    </>
+  )
+}
+
+function tabBadge(title: string, resources: readonly HelmResource[]): ReactNode {
+  const degraded = resources.filter(({ health }) => health?.state === 'degraded').length
+  const drifted = resources.filter(({ drift }) => ['drifted', 'missing'].includes(drift.state)).length
+  if (title === 'Resources' && degraded > 0) return <Chip meaning="bad">{`${degraded} degraded`}</Chip>
+  return title === 'Drift' && drifted > 0 && <Chip meaning="warning">{drifted}</Chip>
+}
+
+interface HeaderProps {
+  readonly context: ContextId
+  readonly latest: HelmRevision
+  readonly children: ReactNode
+}
+
+function Header({ context, latest, children }: HeaderProps): ReactNode {
+  const { namespace, name, status, chart, appVersion, updated, description } = latest
+  const group = applicationGroupId({ source: 'Helm release', name, namespace })
+  const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
+  const message = <LinkedMessage context={context} namespace={namespace} text={description} />
+  return (
+    <header className={styles.header} data-context-colour={useContextEntry(context)?.colour ?? 0}>
+      <p className={styles.facts}>
+        <a href={addressOf.helm(context)}>Helm release</a>
+        <a href={addressOf.object(context, { resource: namespaces, namespace: '', name: namespace })}>
+          {namespace}
+        </a>
+        {chart !== '' && <span>{`Chart ${chart}`}</span>}
+        {appVersion !== '' && <span>{`App version ${appVersion}`}</span>}
+        {updated > 0 && (
+          <span>
+            Updated <Age since={updated} /> ago
+          </span>
+        )}
+      </p>
+      <div className={styles.line}>
+        <h1 className={styles.title}>{name}</h1>
+        <StatusChip status={status} isFailing={latest.failure !== null} />
+        <span className={styles.description}>{status !== 'failed' && message}</span>
+        <a href={addressOf.map(context, namespace, group)}>Show in map</a>
+        {children}
+      </div>
+      {status === 'failed' && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long error scrolls
+        <p className={styles.error} tabIndex={0}>
+          {message}
+        </p>
+      )}
+    </header>
+  )
+}

@@ -1,0 +1,134 @@
+import type { ReactNode } from 'react'
+import { Button, Chip, EmptyState, type Meaning } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'
+import { healthLabel, healthMeaning } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { type DiffEntry, DiffList } from './DiffList.tsx'
+import styles from './Helm.module.css'
+import { InvalidDocuments, type RevisionProps, statusText } from './parts.tsx'
+
+interface ResourcesProps extends RevisionProps {
+  readonly value: HelmResources | null
+  readonly error: AppErrorBody | null
+}
+
+const driftLabels: Readonly<Record<HelmDrift['state'], readonly [string, Meaning | undefined]>> = {
+  loading: ['Checking…', undefined],
+  inSync: ['In sync', undefined],
+  drifted: ['Drifted', 'warning'],
+  missing: ['Missing', 'bad'],
+  unknown: ['Unknown', 'unknown'],
+}
+
+function DriftChip({ drift }: { readonly drift: HelmDrift }): ReactNode {
+  const [label, meaning] = driftLabels[drift.state]
+  return <Chip meaning={meaning}>{label}</Chip>
+}
+
+function link(context: ContextId, { ref, drift }: HelmResource, text: string): ReactNode {
+  return ref === null || drift.state === 'missing' ? (
+    text
+  ) : (
+    <a href={addressOf.object(context, ref)}>{text}</a>
+  )
+}
+
+function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
+  if (health === null || health.state === null) return null
+  return (
+    <Chip meaning={healthMeaning(health.state) ?? undefined}>
+      {healthLabel(health) || statusText(health.state)}
+    </Chip>
+  )
+}
+
+export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => void }): ReactNode {
+  const { context, value, onDrift } = props
+  const error = props.error ?? value?.error ?? null
+  if (value === null || value.isLoading || error !== null) return <Pending what="resources" error={error} />
+  if (value.resources.length + value.invalidDocuments === 0)
+    return <EmptyState title="No resources" detail="The manifest of this revision is empty." />
+  return (
+    <>
+      <InvalidDocuments count={value.invalidDocuments} />
+      <table className={styles.table} aria-label="Resources">
+        <thead>
+          <tr>
+            {['Kind', 'Name', 'Namespace', 'Health', 'Drift'].map(title => (
+              <th key={title}>{title}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {value.resources.map((resource, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a manifest can repeat an object
+            <tr key={index}>
+              <td>{resource.kind}</td>
+              <td className={styles.name}>{link(context, resource, resource.name)}</td>
+              <td>{resource.namespace}</td>
+              <td>
+                <HealthChip health={resource.health} />
+              </td>
+              <td>
+                <DriftChip drift={resource.drift} />{' '}
+                {['drifted', 'unknown'].includes(resource.drift.state) && (
+                  <Button look="quiet" onPress={onDrift}>
+                    Details
+                  </Button>
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </>
+  )
+}
+
+function driftEntry(context: ContextId, resource: HelmResource): DiffEntry {
+  const { kind, name, drift } = resource
+  const missing = drift.state === 'missing' ? 'The object is in the manifest but not in the cluster.' : ''
+  return {
+    title: link(context, resource, `${kind} ${name}`),
+    chip: <DriftChip drift={drift} />,
+    rows: drift.state === 'drifted' ? drift.rows : null,
+    note: drift.state === 'unknown' ? drift.reason : missing,
+  }
+}
+
+export function DriftTab({ context, revision, value, ...stream }: ResourcesProps): ReactNode {
+  const error = stream.error ?? value?.error ?? null
+  if (value === null || value.isLoading || error !== null) return <Pending what="drift" error={error} />
+  const { resources, invalidDocuments } = value
+  const others = resources.filter(({ drift }) => drift.state !== 'inSync')
+  const total = counted(resources.length, 'object')
+  if (others.length > 0 && others.every(({ drift }) => drift.state === 'loading'))
+    return <Pending what="drift" error={null} />
+  if (others.length + invalidDocuments === 0)
+    return (
+      <EmptyState
+        meaning="good"
+        title="No drift"
+        detail={`Checked ${total}. Every field that revision ${revision.revision} sets has the same value in the cluster.`}
+      />
+    )
+  return (
+    <>
+      <InvalidDocuments count={invalidDocuments} />
+      <div className={styles.toolbar}>
+        <span className={styles.note}>
+          {`${resources.length - others.length} of ${total} in sync. Only fields that the manifest sets are compared.`}
+        </span>
+      </div>
+      <DiffList
+        entries={others.map(resource => driftEntry(context, resource))}
+        beforeLabel={`Revision ${revision.revision}`}
+        afterLabel="Live"
+      />
+    </>
+  )
+}

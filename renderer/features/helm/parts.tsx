@@ -1,0 +1,87 @@
+/** Small components that the Helm views share. */
+import type { ReactNode } from 'react'
+import { Banner, Chip, type Meaning, Select } from '#renderer/components/ui/index.ts'
+import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+
+/** The revision that a tab shows. */
+export interface RevisionProps {
+  readonly context: ContextId
+  readonly revision: HelmRevision
+  readonly reveal: boolean
+}
+
+/** `deployed` is neutral, because it does not mean that the release is healthy. */
+function statusMeaning(status: string): Meaning | undefined {
+  if (status === 'failed') return 'bad'
+  if (status.startsWith('pending') || status === 'uninstalling') return 'warning'
+  return status === 'unknown' ? 'unknown' : undefined
+}
+
+export const statusText = (status: string): string =>
+  status.charAt(0).toUpperCase() + status.slice(1).replace('-', ' ')
+
+export function StatusChip({ status, isFailing }: { status: string; isFailing?: boolean }): ReactNode {
+  return <Chip meaning={isFailing ? 'bad' : statusMeaning(status)}>{statusText(status)}</Chip>
+}
+
+export function gapText(gap: AppErrorBody): string {
+  if (isNotInDump(gap))
+    return 'Helm stores releases in Secrets or ConfigMaps, and this snapshot does not include both kinds. Export them with their data to see all releases.'
+  if (gap.kind === 'denied')
+    return `Reading releases requires permission to list and get Secrets, or ConfigMaps if Helm uses that storage driver. ${gap.message}`
+  return gap.message
+}
+
+export function StaleBanner({
+  value,
+  error,
+}: {
+  readonly value: HelmRevisions
+  readonly error: AppErrorBody | null
+}): ReactNode {
+  if (error !== null) return <Banner meaning="bad">{`${error.message} This data may be out of date.`}</Banner>
+  if (!value.isStale) return null
+  return (
+    <Banner meaning="warning">This data may be out of date. Gatehouse is reconnecting to the cluster.</Banner>
+  )
+}
+
+export function InvalidDocuments({ count }: { readonly count: number }): ReactNode {
+  if (count === 0) return null
+  const text = `Skipped ${counted(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
+  return <Banner meaning="unknown">{text}</Banner>
+}
+
+interface RevisionSelectProps {
+  readonly label: string
+  readonly revisions: readonly HelmRevision[]
+  readonly value: HelmRevision | null
+  readonly onChange: (revision: number) => void
+  /** Offers "none", which is reported as revision 0. */
+  readonly isOptional?: boolean
+}
+
+export function RevisionSelect({
+  label,
+  revisions,
+  value,
+  onChange,
+  isOptional,
+}: RevisionSelectProps): ReactNode {
+  const options = revisions.map(({ revision, status, chart }) => ({
+    id: String(revision),
+    label: String(revision),
+    detail: `${statusText(status)} ${chart}`,
+  }))
+  return (
+    <Select
+      label={label}
+      options={isOptional ? [...options, { id: '0', label: 'none' }] : options}
+      value={String(value?.revision ?? 0)}
+      onChange={id => onChange(Number(id))}
+    />
+  )
+}

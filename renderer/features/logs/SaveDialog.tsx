@@ -1,0 +1,99 @@
+import { useState } from 'react'
+import {
+  Banner,
+  Button,
+  Checkbox,
+  ConfirmDialog,
+  copyText,
+  Dialog,
+  TextField,
+} from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
+import { bytesText, counted } from '#shared/text/index.ts'
+
+export interface SaveDialogProps {
+  readonly session: string
+  /** A filter is in force. */
+  readonly isFiltered: boolean
+  readonly hasSources: boolean
+  readonly onClose: () => void
+}
+
+interface Saved {
+  readonly path: string
+  readonly lines: number
+  readonly bytes: number
+}
+
+/** Writes what is held to a file of the user's. */
+export function SaveDialog(props: SaveDialogProps) {
+  const { session, onClose } = props
+  const [isFiltered, setIsFiltered] = useState(props.isFiltered)
+  const [hasTimes, setHasTimes] = useState(true)
+  const [hasSources, setHasSources] = useState(props.hasSources)
+  const [path, setPath] = useState('')
+  const [isBusy, setIsBusy] = useState(false)
+  const [saved, setSaved] = useState<Saved | null>(null)
+  const [error, setError] = useState<AppErrorBody | null>(null)
+  const save = async () => {
+    setIsBusy(true)
+    setError(null)
+    try {
+      const wanted = path.trim() === '' ? null : path.trim()
+      setSaved(await engine.call('logs.save', { session, isFiltered, hasTimes, hasSources, path: wanted }))
+    } catch (failure) {
+      setError(errorBody(failure))
+    } finally {
+      setIsBusy(false)
+    }
+  }
+  if (saved !== null) return <Done saved={saved} onClose={onClose} />
+  return (
+    <ConfirmDialog
+      title="Save logs"
+      onClose={onClose}
+      primary={{ text: 'Save', isDisabled: isBusy, onPress: () => void save() }}
+    >
+      {error !== null && <Banner meaning="bad">{error.message}</Banner>}
+      <Checkbox
+        isChecked={isFiltered}
+        onChange={setIsFiltered}
+        isDisabled={!props.isFiltered}
+        description={props.isFiltered ? 'Uncheck to save all buffered lines' : 'No filter is active'}
+      >
+        Filtered lines only
+      </Checkbox>
+      <Checkbox isChecked={hasTimes} onChange={setHasTimes}>
+        Include timestamps
+      </Checkbox>
+      <Checkbox isChecked={hasSources} onChange={setHasSources}>
+        Include Pod and container names
+      </Checkbox>
+      <TextField
+        label="File"
+        isMono
+        value={path}
+        onChange={setPath}
+        onSubmit={() => void save()}
+        placeholder="New file in Downloads"
+        description="The file must not exist yet. If older lines were dropped from the buffer, the first line of the file shows how many."
+      />
+    </ConfirmDialog>
+  )
+}
+
+function Done({ saved, onClose }: { readonly saved: Saved; readonly onClose: () => void }) {
+  const { path, lines, bytes } = saved
+  return (
+    <Dialog
+      title="Saved"
+      onClose={onClose}
+      actions={<Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>}
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
+    >
+      <p>{`Saved ${counted(lines, 'line')} (${bytesText(bytes)}) to`}</p>
+      <code>{path}</code>
+    </Dialog>
+  )
+}

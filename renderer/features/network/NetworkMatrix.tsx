@@ -1,0 +1,154 @@
+import { type ReactNode, useState } from 'react'
+import {
+  type Mark,
+  MarkLabel,
+  Matrix,
+  type MatrixCell,
+  type MatrixHeader,
+} from '#renderer/components/matrix/Matrix.tsx'
+import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
+import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import type { NetworkResult } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { Reach } from '#shared/network/connections.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Network.module.css'
+import type { ViewParts } from './QuestionBar.tsx'
+
+interface NetworkMatrixProps extends ViewParts {
+  /** The two namespaces whose workloads are shown, or null for all namespaces. */
+  readonly cell: { readonly from: string; readonly to: string } | null
+  readonly isIncomplete: boolean
+  readonly isLoading: boolean
+}
+
+const marks: Readonly<Record<Reach | 'outside', { readonly mark: Mark; readonly label: string }>> = {
+  all: { mark: 'dot', label: 'All allowed' },
+  some: { mark: 'half', label: 'Partly allowed' },
+  none: { mark: 'ring', label: 'Denied' },
+  unknown: { mark: 'diamond', label: 'Unknown' },
+  outside: { mark: 'dash', label: 'Not applicable' },
+}
+
+interface Grid {
+  readonly rows: readonly MatrixHeader[]
+  readonly columns: readonly MatrixHeader[]
+  at(cell: MatrixCell): { readonly reach: keyof typeof marks; readonly detail: string }
+}
+
+const scopeName = (namespace: string): string => namespace || 'Outside the cluster'
+
+function namespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['matrix']>): Grid {
+  const headers = namespaces.map(id => ({ id, title: scopeName(id) }))
+  return {
+    rows: headers,
+    columns: headers,
+    at({ row, column }) {
+      const counts = Object.entries(cells[row]?.[column] ?? {}).filter(([, count]) => count > 0) as [
+        Reach,
+        number,
+      ][]
+      if (counts.length === 0) return { reach: 'outside', detail: '' }
+      const reaches = counts.map(([reach]) => reach)
+      const reach =
+        reaches.length === 1
+          ? reaches[0]
+          : reaches.some(each => each === 'all' || each === 'some')
+            ? 'some'
+            : 'unknown'
+      return {
+        reach: reach ?? 'unknown',
+        detail:
+          counts.length === 1
+            ? ''
+            : counts.map(([each, count]) => `${marks[each].label}: ${counted(count, 'pair')}.`).join(' '),
+      }
+    },
+  }
+}
+
+function workloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkResult['cell']>): Grid {
+  const header = (id: string): MatrixHeader => {
+    const [, kind = '', name] = id.split('/')
+    return name === undefined ? { id, title: id } : { id, title: name, detail: kind }
+  }
+  return {
+    rows: from.map(header),
+    columns: to.map(header),
+    at({ row, column }) {
+      const { reach = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
+      return { reach, detail: reach === 'some' ? `${ports}.` : '' }
+    },
+  }
+}
+
+/** Sources as rows and destinations as columns. A cell of two namespaces opens to their workloads. */
+export function NetworkMatrix({
+  result,
+  change,
+  cell,
+  isIncomplete,
+  isLoading,
+}: NetworkMatrixProps): ReactNode {
+  const [chosen, setActive] = useState<MatrixCell>({ row: 0, column: 0 })
+  const grid =
+    cell === null ? result.matrix && namespaceGrid(result.matrix) : result.cell && workloadGrid(result.cell)
+  if (grid === undefined || isLoading) return <EmptyState title="Computing connections…" />
+  const back = cell && <Button onPress={() => change({ cell: '' })}>All namespaces</Button>
+  const active = {
+    row: Math.min(chosen.row, grid.rows.length - 1),
+    column: Math.min(chosen.column, grid.columns.length - 1),
+  }
+  const [source, target] = [grid.rows[active.row], grid.columns[active.column]]
+  if (result.workloads.length === 0 || source === undefined || target === undefined)
+    return (
+      <EmptyState
+        title="No workloads found"
+        detail="Connections are shown for Pods and workloads that you can list."
+        actions={back}
+      />
+    )
+  const open = ({ row, column }: MatrixCell): void => {
+    const [from = '', to = ''] = [grid.rows[row]?.id, grid.columns[column]?.id]
+    if (cell !== null) change({ from, to, port: '' })
+    else if (from + to !== '') change({ cell: `${from}/${to}` })
+  }
+  const { reach, detail } = grid.at(active)
+  return (
+    <div className={styles.matrix}>
+      {result.policies.length === 0 && !isIncomplete && (
+        <p className={viewStyles.notice}>
+          The cluster has no network policies, so all connections are allowed.
+        </p>
+      )}
+      <Matrix
+        label="Connections"
+        corner={cell === null ? 'From ↓  To →' : `From ${scopeName(cell.from)} ↓  To ${scopeName(cell.to)} →`}
+        isNarrow
+        rows={grid.rows}
+        columns={grid.columns}
+        cellAt={position => {
+          const found = grid.at(position)
+          return { ...marks[found.reach], detail: found.detail }
+        }}
+        active={active}
+        onActive={setActive}
+        onOpen={open}
+      />
+      <MatrixFooter
+        legend={Object.values(marks)}
+        actions={
+          <>
+            {back}
+            <Button onPress={() => open(active)}>{cell === null ? 'Show workloads' : 'Explain'}</Button>
+          </>
+        }
+      >
+        <div>
+          <MarkLabel {...marks[reach]} /> {visibleText(`${source.title} → ${target.title}. ${detail}`)}
+        </div>
+      </MatrixFooter>
+    </div>
+  )
+}

@@ -1,0 +1,100 @@
+import { type ReactNode, useRef } from 'react'
+import { Banner, Chip, Tabs } from '#renderer/components/ui/index.ts'
+import { Pending } from '#renderer/components/view/Pending.tsx'
+import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { formatAddress, type NetworkPlace, navigate } from '#renderer/routing/index.ts'
+import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { Answer } from './Answer.tsx'
+import styles from './Network.module.css'
+import { NetworkMatrix } from './NetworkMatrix.tsx'
+import { PeerGraph } from './PeerGraph.tsx'
+import { Problems } from './Problems.tsx'
+import { QuestionBar } from './QuestionBar.tsx'
+
+interface NetworkViewProps {
+  readonly context: ContextId
+  readonly place: NetworkPlace
+}
+
+function queryOf({ from, to, port, tab, cell, focus }: NetworkPlace): NetworkQuery {
+  const [source = '', target] = cell.split('/')
+  return {
+    ...(from && to ? { question: { from, to, port } } : {}),
+    ...(tab === 'peers' ? { peersOf: focus || from || to } : {}),
+    ...(tab !== '' ? {} : target === undefined ? { matrix: true } : { cell: { from: source, to: target } }),
+  }
+}
+
+export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
+  const query = queryOf(place)
+  const { value, params, error } = useStream('network.view', { context, query }, { updateWith: 'query' })
+  // The previous result stays on screen while the next one is computed, except for its answer.
+  const latest = useRef<NetworkResult | null>(null)
+  latest.current = value?.result ?? latest.current
+  const result = latest.current
+  // Another cell's grid must not stay on screen under the new cell's title.
+  const shownCell = useRef('')
+  const isCurrent = value?.result != null && JSON.stringify(params?.query) === JSON.stringify(query)
+  if (isCurrent) shownCell.current = place.cell
+  const change = (changes: Partial<NetworkPlace>): void =>
+    navigate(formatAddress({ view: 'network', context, place: { ...place, ...changes } }), {
+      replace: changes.cell === undefined,
+    })
+  if (result === null) return <Pending what="network policies" error={error} />
+  const sources = value?.sources ?? []
+  const isIncomplete = error !== null || !result.isComplete || sources.some(({ state }) => state !== 'live')
+  const tabs = [
+    { id: 'matrix', title: 'Matrix' },
+    { id: 'peers', title: 'Peers' },
+    {
+      id: 'problems',
+      title: 'Problems',
+      badge: result.problems.length > 0 && <Chip>{result.problems.length}</Chip>,
+    },
+  ]
+  return (
+    <div className={viewStyles.view} aria-busy={!isCurrent}>
+      <SourceBanners context={context} sources={sources} error={error} />
+      {result.incomplete.length > 0 && (
+        <Banner meaning="unknown">
+          Results are incomplete. {visibleText(result.incomplete.slice(0, 3).join(' '))}
+        </Banner>
+      )}
+      <QuestionBar {...{ context, place, result, change }} />
+      {query.question && (
+        <section className={styles.answer} aria-label="Answer" aria-live="polite">
+          {isCurrent && result.answer !== undefined ? (
+            <Answer context={context} answer={result.answer} isIncomplete={isIncomplete} />
+          ) : (
+            'Checking…'
+          )}
+        </section>
+      )}
+      <Tabs
+        label="Network"
+        items={tabs}
+        selected={place.tab || 'matrix'}
+        onSelect={tab => change({ tab: tab === 'matrix' ? '' : tab })}
+      >
+        {place.tab === 'peers' ? (
+          <PeerGraph {...{ context, result, change }} focus={query.peersOf ?? ''} isLoading={!isCurrent} />
+        ) : place.tab === 'problems' ? (
+          <Problems context={context} problems={result.problems} isIncomplete={isIncomplete} />
+        ) : (
+          <NetworkMatrix
+            key={place.cell}
+            {...{ result, change, isIncomplete }}
+            isLoading={shownCell.current !== place.cell}
+            cell={query.cell ?? null}
+          />
+        )}
+      </Tabs>
+      <p className={viewStyles.footnote}>
+        Policies take effect only if the cluster’s network plugin enforces them.
+      </p>
+    </div>
+  )
+}

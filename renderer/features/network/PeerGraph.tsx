@@ -1,0 +1,140 @@
+import { Box, Boxes, Folder, Globe, type LucideIcon } from 'lucide-react'
+import { type ReactNode, useMemo, useState } from 'react'
+import { GraphView } from '#renderer/components/graph/GraphView.tsx'
+import type { GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
+import { EmptyState, SearchSelect } from '#renderer/components/ui/index.ts'
+import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
+import { refId } from '#shared/network/refs.ts'
+import { counted } from '#shared/text/index.ts'
+import { optionsOf, type ViewParts } from './QuestionBar.tsx'
+import { refLabel } from './RefLink.tsx'
+
+interface PeerGraphProps extends ViewParts {
+  readonly focus: string
+  readonly isLoading: boolean
+}
+
+const icons: Readonly<Record<PeerGroup['type'], LucideIcon>> = {
+  workload: Box,
+  namespace: Folder,
+  cluster: Boxes,
+  addresses: Globe,
+}
+const maxPeers = 40
+const ignore = (): void => undefined
+
+/** The allowed sources on the left, the workload or policy in the middle, and the allowed destinations on the right. */
+export function PeerGraph({ result, change, focus, isLoading }: PeerGraphProps): ReactNode {
+  const [chosen, setChosen] = useState<{ readonly focus: string; readonly id: string | null } | null>(null)
+  // The graph keeps the selection in view, so a tall graph starts with its subject visible.
+  const selected = chosen?.focus === focus ? chosen.id : 'subject'
+  const peers = isLoading ? undefined : result.peers
+  const groups = useMemo(() => (typeof peers === 'object' ? [groupOf(peers)] : []), [peers])
+  const options = useMemo(
+    () => optionsOf([...result.workloads, ...result.policies]),
+    [result.workloads, result.policies],
+  )
+  const explain = (id: string): void => {
+    const [side, index] = id.split(' ')
+    if (typeof peers !== 'object' || (side !== 'sources' && side !== 'targets')) return
+    const [peer, subject] = [peers[side][Number(index)]?.example, peers.subjects.map(refId)[0]]
+    if (peer === undefined || subject === undefined) return
+    change({
+      focus,
+      port: '',
+      ...(side === 'sources' ? { from: peer, to: subject } : { from: subject, to: peer }),
+    })
+  }
+  const placeholder =
+    focus === ''
+      ? 'Choose a workload or a policy to see its allowed peers.'
+      : typeof peers === 'string'
+        ? peers
+        : 'Computing peers…'
+  return (
+    <GraphView
+      label="Allowed peers"
+      groups={groups}
+      resetKey={focus}
+      isLoading={isLoading}
+      fileName="peers"
+      toolbar={
+        <SearchSelect
+          label="Peers of:"
+          options={options}
+          value={focus}
+          onChange={id => change({ focus: id })}
+          noneText="workload or policy"
+        />
+      }
+      banners={null}
+      placeholder={<EmptyState title={placeholder} />}
+      details={null}
+      selected={selected}
+      onSelect={id => setChosen({ focus, id })}
+      onOpen={explain}
+      onToggle={ignore}
+      onMenu={ignore}
+    />
+  )
+}
+
+function groupOf(peers: NetworkPeers): GraphGroup {
+  const { subjects, sources, targets } = peers
+  const side = (name: 'sources' | 'targets'): readonly GraphNode[] => [
+    ...peers[name].slice(0, maxPeers).map(
+      ({ type, title, kind, ports, isUncertain }, index): GraphNode => ({
+        id: `${name} ${index}`,
+        icon: icons[type],
+        caption: kind,
+        title,
+        status: isUncertain
+          ? { text: `Uncertain: ${ports}`, meaning: 'unknown' }
+          : { text: ports, meaning: null },
+      }),
+    ),
+    ...(peers[name].length > maxPeers
+      ? [
+          {
+            id: `${name} rest`,
+            icon: Boxes,
+            caption: 'Not shown',
+            title: counted(peers[name].length - maxPeers, 'more peer'),
+            status: { text: 'See the matrix', meaning: null },
+          },
+        ]
+      : []),
+  ]
+  const [first] = subjects
+  const subject: GraphNode = {
+    id: 'subject',
+    icon: subjects.length > 1 ? Boxes : Box,
+    caption: subjects.length > 1 ? counted(subjects.length, 'selected workload') : (first?.kind ?? ''),
+    title:
+      subjects.length > 1
+        ? subjects
+            .slice(0, 5)
+            .map(({ name }) => name)
+            .join(', ')
+        : subjects.map(refLabel).join(),
+    status: {
+      text: [sources.length === 0 && 'All ingress denied', targets.length === 0 && 'All egress denied']
+        .filter(Boolean)
+        .join('. '),
+      meaning: null,
+    },
+    isHighlighted: true,
+  }
+  const edge = { label: '', isDashed: false, isFailing: false }
+  const [from, to] = [side('sources'), side('targets')]
+  return {
+    id: 'peers',
+    header: null,
+    isExpanded: true,
+    nodes: [...from, subject, ...to],
+    edges: [
+      ...from.map(({ id }) => ({ ...edge, from: id, to: subject.id })),
+      ...to.map(({ id }) => ({ ...edge, from: subject.id, to: id })),
+    ],
+  }
+}

@@ -1,0 +1,51 @@
+import { Fragment, type ReactNode } from 'react'
+import { EmptyState, MeaningMark } from '#renderer/components/ui/index.ts'
+import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import type { NetworkProblem } from '#shared/network/checks.ts'
+import { refId } from '#shared/network/refs.ts'
+import styles from './Network.module.css'
+import { RefLink } from './RefLink.tsx'
+
+interface ProblemsProps {
+  readonly context: ContextId
+  readonly problems: readonly NetworkProblem[]
+  readonly isIncomplete: boolean
+}
+
+const maxWorkloads = 5
+
+export function Problems({ context, problems, isIncomplete }: ProblemsProps): ReactNode {
+  if (problems.length === 0)
+    return (
+      <EmptyState
+        title={isIncomplete ? 'No problems found in what could be checked' : 'No problems found'}
+        detail="Gatehouse checks for policies that are malformed, select no Pods, block DNS, confuse a Service’s port with its target port, or block an admission webhook whose configuration you can read."
+      />
+    )
+  const isMinor = ({ check }: NetworkProblem): number => Number(check === 'selectsNothing')
+  return (
+    <ul className={styles.problems} aria-label="Network policy problems">
+      {problems
+        .toSorted((a, b) => isMinor(a) - isMinor(b))
+        .map(({ policy, message, workloads }) => (
+          <li key={`${refId(policy)} ${message}`}>
+            <MeaningMark meaning="warning" />
+            <div>
+              {policy.kind} <RefLink context={context} target={policy} />: {visibleText(message)}
+              {workloads.length > 0 && (
+                <div className={styles.note}>
+                  {workloads.slice(0, maxWorkloads).map((workload, index) => (
+                    <Fragment key={refId(workload)}>
+                      {index === 0 ? 'Affects ' : ', '}
+                      <RefLink context={context} target={workload} />
+                    </Fragment>
+                  ))}
+                  {workloads.length > maxWorkloads && ` and ${workloads.length - maxWorkloads} more`}
+                </div>
+              )}
+            </div>
+          </li>
+        ))}
+    </ul>
+  )
+}

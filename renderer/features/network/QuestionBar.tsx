@@ -1,0 +1,85 @@
+import { type ReactNode, useMemo } from 'react'
+import { createObject } from '#renderer/components/panels/create.ts'
+import { Button, type SearchOption, SearchSelect, TextField } from '#renderer/components/ui/index.ts'
+import { default as viewStyles } from '#renderer/components/view/View.module.css'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { NetworkPlace } from '#renderer/routing/index.ts'
+import type { NetworkResult } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { type NetworkRef, refId } from '#shared/network/refs.ts'
+import styles from './Network.module.css'
+import { refLabel } from './RefLink.tsx'
+
+export interface ViewParts {
+  readonly result: NetworkResult
+  readonly change: (changes: Partial<NetworkPlace>) => void
+}
+
+export function optionsOf(refs: readonly NetworkRef[]): readonly SearchOption[] {
+  return refs.map(ref => ({ id: refId(ref), label: refLabel(ref), detail: ref.kind, words: [ref.name] }))
+}
+
+/** A Service often has the name of its workload, but different ports. */
+function describeTarget(
+  options: readonly SearchOption[],
+  id: string,
+): Pick<SearchOption, 'label' | 'detail'> {
+  const { label = id, detail } = options.find(option => option.id === id) ?? {}
+  return detail === 'Service' ? { label, detail } : { label }
+}
+
+const policyKind = { group: 'networking.k8s.io', version: 'v1', kind: 'NetworkPolicy', namespaced: true }
+
+export function QuestionBar({
+  context,
+  place,
+  result,
+  change,
+}: ViewParts & { readonly context: ContextId; readonly place: NetworkPlace }): ReactNode {
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const { from, to, port } = place
+  const sources = useMemo(() => optionsOf(result.workloads), [result.workloads])
+  const targets = useMemo(() => [...sources, ...optionsOf(result.services)], [sources, result.services])
+  return (
+    <div className={viewStyles.toolbar}>
+      <SearchSelect
+        label="From:"
+        options={sources}
+        value={from}
+        onChange={id => change({ from: id })}
+        noneText="workload or address"
+        allowsOthers
+      />
+      <SearchSelect
+        label="To:"
+        options={targets}
+        value={to}
+        onChange={id => change({ to: id })}
+        describeValue={id => describeTarget(targets, id)}
+        noneText="workload, Service or address"
+        allowsOthers
+      />
+      <div className={styles.port}>
+        <TextField
+          label="Port"
+          isLabelHidden
+          placeholder="Any port, 443 or 53/UDP"
+          value={port}
+          onChange={text => change({ port: text.slice(0, 20) })}
+        />
+      </div>
+      {from + to !== '' && (
+        <>
+          <Button look="quiet" onPress={() => change({ from: to, to: from })}>
+            Swap
+          </Button>
+          <Button look="quiet" onPress={() => change({ from: '', to: '', port: '' })}>
+            Clear
+          </Button>
+        </>
+      )}
+      <span className={viewStyles.gap} />
+      {!isSnapshot && <Button onPress={() => createObject(context, policyKind)}>Create policy</Button>}
+    </div>
+  )
+}

@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react'
+import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
+import { useDiscovery } from '#renderer/platform/live/index.ts'
+import { type ContextId, parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import type { PeerRef } from '#shared/network/connections.ts'
+import type { NetworkRef } from '#shared/network/refs.ts'
+
+export const refLabel = ({ namespace, name }: NetworkRef): string =>
+  namespace === '' ? name : `${namespace}/${name}`
+
+/** A link to a workload or policy. Addresses, and kinds that the cluster does not serve, are plain text. */
+export function RefLink({
+  context,
+  target,
+}: {
+  readonly context: ContextId
+  readonly target: PeerRef
+}): ReactNode {
+  const resources = useDiscovery(context)?.resources
+  if ('cidr' in target) return visibleText(target.cidr)
+  const { group } = parseApiVersion(target.apiVersion)
+  const resource = resources?.find(each => each.group === group && each.kind === target.kind)
+  if (resource === undefined) return visibleText(refLabel(target))
+  return (
+    <ObjectLink context={context} target={{ resource, namespace: target.namespace, name: target.name }} />
+  )
+}

@@ -1,0 +1,81 @@
+import { Banner, Button, Consequences, Select } from '#renderer/components/ui/index.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import type { FormProps } from './form.ts'
+import { NumberField } from './NumberField.tsx'
+import styles from './Operations.module.css'
+import { propagations } from './propagations.ts'
+
+const preconditions = [
+  { id: 'uid', label: 'Same UID', detail: 'Fails if the object was recreated.' },
+  { id: 'version', label: 'Same resourceVersion', detail: 'Fails if the object has changed.' },
+  { id: 'none', label: 'None', detail: 'Deletes the object even if it was changed or recreated.' },
+] as const
+
+/** How objects are deleted, and what goes with them. */
+export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: FormProps<'delete'>) {
+  return (
+    <>
+      <div className={styles.row}>
+        <Select
+          label="Propagation policy"
+          options={propagations}
+          value={operation.propagation ?? 'Background'}
+          onChange={id =>
+            onChange({ ...operation, propagation: propagations.find(each => each.id === id)?.id ?? null })
+          }
+        />
+        <Select
+          label="Precondition"
+          options={preconditions}
+          value={operation.preconditions}
+          onChange={id =>
+            onChange({ ...operation, preconditions: preconditions.find(each => each.id === id)?.id ?? 'uid' })
+          }
+        />
+        <NumberField
+          label="Grace period (seconds)"
+          value={operation.grace}
+          least={-1}
+          most={86_400}
+          autoFocus
+          unset="object default"
+          onChange={grace => onChange({ ...operation, grace })}
+          {...{ onProblem, onSubmit }}
+        />
+      </div>
+      <Dependents asked={asked} operation={operation} />
+    </>
+  )
+}
+
+function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'operation'>) {
+  const { value, error, again } = useCall('operations.deletionPreview', {
+    context: asked.context,
+    targets: asked.targets.slice(0, 1000),
+    propagation: operation.propagation,
+  })
+  if (error !== null)
+    return (
+      <Banner meaning="unknown" actions={<Button onPress={again}>Retry</Button>}>
+        Could not check dependents. {visibleText(error.message)}
+      </Banner>
+    )
+  if (value === null)
+    return (
+      <p className="hint-text" role="status">
+        Checking dependents…
+      </p>
+    )
+  return (
+    <>
+      {asked.targets.length > 1000 && (
+        <Banner meaning="warning">
+          Gatehouse checked only the first 1,000 selected objects for dependents.
+        </Banner>
+      )}
+      <Consequences consequences={value.consequences} />
+      {value.consequences.length === 0 && <p className="hint-text">No other objects will be deleted.</p>}
+    </>
+  )
+}

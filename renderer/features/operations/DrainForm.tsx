@@ -1,0 +1,59 @@
+import { Checkbox, TextField } from '#renderer/components/ui/index.ts'
+import type { FormProps } from './form.ts'
+import { NumberField } from './NumberField.tsx'
+import styles from './Operations.module.css'
+
+/** How a node is emptied. What moves and what does not is for the plan to say. */
+export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProps<'drain'>) {
+  return (
+    <>
+      <p className="hint-text">
+        Draining cordons the node and evicts its Pods, respecting PodDisruptionBudgets. DaemonSet Pods are
+        skipped. The next step lists the affected Pods.
+      </p>
+      <Checkbox
+        isChecked={operation.deletesEmptyDir}
+        onChange={deletesEmptyDir => onChange({ ...operation, deletesEmptyDir })}
+        description="Evicts Pods that use emptyDir volumes. Their data is lost."
+      >
+        Delete emptyDir data
+      </Checkbox>
+      <Checkbox
+        isChecked={operation.deletesUnmanaged}
+        onChange={deletesUnmanaged => onChange({ ...operation, deletesUnmanaged })}
+        description="Pods without a controller are not recreated after eviction."
+      >
+        Evict Pods without a controller
+      </Checkbox>
+      <div className={styles.row}>
+        <NumberField
+          label="Grace period (seconds)"
+          value={operation.grace}
+          least={-1}
+          most={86_400}
+          unset="Pod default"
+          autoFocus
+          onChange={grace => onChange({ ...operation, grace })}
+          {...{ onProblem, onSubmit }}
+        />
+        <NumberField
+          label="Timeout (seconds)"
+          value={operation.timeout}
+          least={0}
+          most={86_400}
+          unset="no limit"
+          onChange={timeout => onChange({ ...operation, timeout })}
+          {...{ onProblem, onSubmit }}
+        />
+      </div>
+      <TextField
+        label="Pod selector"
+        value={operation.podSelector}
+        isMono
+        description="Evict only Pods that match this label selector. Leave empty for all Pods."
+        onChange={podSelector => onChange({ ...operation, podSelector })}
+        onSubmit={onSubmit}
+      />
+    </>
+  )
+}

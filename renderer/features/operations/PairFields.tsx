@@ -1,0 +1,63 @@
+import { useRef, useState } from 'react'
+import { TextField } from '#renderer/components/ui/index.ts'
+import { labelValueProblem, pairKeyProblem } from './draft.ts'
+import type { FormProps } from './form.ts'
+
+export interface Pair {
+  readonly key: string
+  readonly value: string
+}
+
+export const emptyPair: Pair = { key: '', value: '' }
+
+/** A pair that is being typed. No review leaves it out: there is none until it is in the list or wiped. */
+export function usePair(field: string, onProblem: FormProps['onProblem']) {
+  const [pair, setPair] = useState(emptyPair)
+  const change = (next: Pair) => {
+    setPair(next)
+    onProblem(field, next.key + next.value === '' ? null : 'Press Enter to add this entry.')
+  }
+  return [pair, change] as const
+}
+
+/** What is wrong with a pair; values of annotations may be anything. */
+export function pairProblems({ key, value }: Pair, isFreeValue = false) {
+  return { key: pairKeyProblem(key), value: isFreeValue ? null : labelValueProblem(value) }
+}
+
+export interface PairFieldsProps {
+  readonly pair: Pair
+  readonly problems: ReturnType<typeof pairProblems>
+  readonly onChange: (pair: Pair) => void
+  readonly onSubmit: () => void
+}
+
+/** Key and value of a label, an annotation or a taint. */
+export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsProps) {
+  const first = useRef<HTMLInputElement>(null)
+  return (
+    <>
+      <TextField
+        ref={first}
+        label="Key"
+        value={pair.key}
+        isMono
+        autoFocus
+        onChange={key => onChange({ ...pair, key })}
+        onSubmit={onSubmit}
+        error={pair.key === '' ? undefined : (problems.key ?? undefined)}
+      />
+      <TextField
+        label="Value"
+        value={pair.value}
+        isMono
+        onChange={value => onChange({ ...pair, value })}
+        onSubmit={() => {
+          if (problems.value === null) first.current?.focus()
+          onSubmit()
+        }}
+        error={problems.value ?? undefined}
+      />
+    </>
+  )
+}

@@ -1,0 +1,172 @@
+import { Banner, Checkbox, DefinitionList, TextField } from '#renderer/components/ui/index.ts'
+import { finalizersOf } from '#shared/kinds/index.ts'
+import { listAt, numberAt, textAt, visibleText } from '#shared/kube/index.ts'
+import type { FormProps } from './form.ts'
+import { NumberField } from './NumberField.tsx'
+
+export function ScaleForm({ object, asked, operation, onChange, onProblem, onSubmit }: FormProps<'scale'>) {
+  const current = numberAt(object, 'spec', 'replicas')
+  return (
+    <NumberField
+      label="Replicas"
+      value={operation.replicas}
+      least={0}
+      most={1_000_000}
+      autoFocus
+      description={
+        asked.targets.length > 1
+          ? `Applies to each of the ${asked.targets.length} objects.`
+          : current === null
+            ? 'The next step shows the current replica count.'
+            : `Current replicas: ${current}.`
+      }
+      onChange={replicas => onChange({ ...operation, replicas })}
+      {...{ onProblem, onSubmit }}
+    />
+  )
+}
+
+export function EvictForm({ operation, onChange, onProblem, onSubmit }: FormProps<'evict'>) {
+  return (
+    <NumberField
+      label="Grace period (seconds)"
+      value={operation.grace}
+      least={-1}
+      most={86_400}
+      autoFocus
+      unset="Pod default"
+      description="A PodDisruptionBudget can block the eviction."
+      onChange={grace => onChange({ ...operation, grace })}
+      {...{ onProblem, onSubmit }}
+    />
+  )
+}
+
+export function BindForm({ operation, onChange, onSubmit }: FormProps<'bind'>) {
+  return (
+    <TextField
+      label="Node"
+      value={operation.node}
+      isMono
+      autoFocus
+      description="Binding a Pod to a node bypasses the scheduler and cannot be undone."
+      onChange={node => onChange({ ...operation, node: node.trim() })}
+      onSubmit={onSubmit}
+    />
+  )
+}
+
+export function TriggerForm({ operation, onChange, onSubmit }: FormProps<'trigger'>) {
+  return (
+    <TextField
+      label="Job name"
+      value={operation.jobName}
+      isMono
+      autoFocus
+      onChange={jobName => onChange({ ...operation, jobName: jobName.trim() })}
+      onSubmit={onSubmit}
+    />
+  )
+}
+
+export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProps<'token'>) {
+  return (
+    <>
+      <TextField
+        label="Audiences"
+        value={operation.audiences.join(' ')}
+        autoFocus
+        isMono
+        description="Separate audiences with spaces. If empty, the API server's default audience is used."
+        onChange={text => onChange({ ...operation, audiences: text === '' ? [] : text.split(' ') })}
+        onSubmit={onSubmit}
+      />
+      <NumberField
+        label="Duration (seconds)"
+        value={operation.seconds}
+        least={0}
+        most={1_000_000_000}
+        unset="API server default"
+        description="Minimum 600 seconds."
+        onChange={seconds => onChange({ ...operation, seconds })}
+        {...{ onProblem, onSubmit }}
+      />
+      <TextField
+        label="Bound Pod"
+        value={operation.boundPod}
+        isMono
+        description="Optional. The token becomes invalid when this Pod is deleted."
+        onChange={boundPod => onChange({ ...operation, boundPod: boundPod.trim() })}
+        onSubmit={onSubmit}
+      />
+    </>
+  )
+}
+
+export function DecisionForm({
+  asked,
+  object,
+  operation,
+  onChange,
+  onSubmit,
+}: FormProps<'approve' | 'deny'>) {
+  return (
+    <>
+      {asked.targets.length === 1 && (
+        <DefinitionList
+          items={[
+            {
+              term: 'Requested by',
+              description: visibleText(textAt(object, 'spec', 'username') || 'unknown'),
+            },
+            { term: 'Signer', description: visibleText(textAt(object, 'spec', 'signerName') || 'unknown') },
+            {
+              term: 'Usages',
+              description: visibleText(listAt(object, 'spec', 'usages').join(', ') || 'none'),
+            },
+          ]}
+        />
+      )}
+      <TextField
+        label="Reason"
+        value={operation.reason}
+        autoFocus
+        onChange={reason => onChange({ ...operation, reason })}
+        onSubmit={onSubmit}
+      />
+      <TextField
+        label="Message"
+        value={operation.message}
+        onChange={message => onChange({ ...operation, message })}
+        onSubmit={onSubmit}
+      />
+    </>
+  )
+}
+
+export function FinalizersForm({ object, operation, onChange }: FormProps<'removeFinalizers'>) {
+  return (
+    <>
+      <Banner meaning="warning">
+        Removing finalizers skips cleanup. Volumes, load balancers and other external resources may be left
+        behind.
+      </Banner>
+      {finalizersOf(object).map(name => (
+        <Checkbox
+          key={name}
+          isChecked={operation.finalizers.includes(name)}
+          onChange={isChosen =>
+            onChange({
+              ...operation,
+              finalizers: isChosen
+                ? [...operation.finalizers, name]
+                : operation.finalizers.filter(each => each !== name),
+            })
+          }
+        >
+          <code>{name}</code>
+        </Checkbox>
+      ))}
+    </>
+  )
+}

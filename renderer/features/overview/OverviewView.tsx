@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react'
+import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
+import { useIsLooked, useLooked } from '#renderer/components/charts/useLooked.ts'
+import { useForegroundProblems, useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { ClockSkewNotice } from '#renderer/components/table/index.ts'
+import { Age, Banner } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { Overview } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { CertificatesCard } from './CertificatesCard.tsx'
+import { NodesCard } from './NodesCard.tsx'
+import styles from './Overview.module.css'
+import { ProblemsCard } from './ProblemsCard.tsx'
+import { ServerCard } from './ServerCard.tsx'
+import { WorkloadsCard } from './WorkloadsCard.tsx'
+
+/** Capacity needs a watch of whole Pods. In larger clusters it is shown only on the Usage tab. */
+const maxPodsForCapacity = 5000
+
+/** The landing page of a context: problems first, then capacity and inventory. */
+export function OverviewView({ context }: { readonly context: ContextId }): ReactNode {
+  useForegroundProblems(context, useIsLooked())
+  const report = useProblems(context)
+  const { value: overview, error } = useLooked('overview.view', { context })
+  const controlPlane = useLooked('overview.controlPlane', { context }).value
+  const usage = useLooked(
+    'usage.cluster',
+    overview !== null && hasCapacity(overview) ? { context } : null,
+  ).value
+  const name = useContextEntry(context)?.label ?? context
+  const namespaces = [...new Set(overview?.workloads.flatMap(({ source }) => source.namespaces))]
+  return (
+    <div className={styles.view}>
+      {error !== null && <Banner meaning="bad">{`Could not load the Overview: ${error.message}`}</Banner>}
+      {report !== null && report.staleSince !== null && (
+        <Banner meaning="warning">
+          Connection lost. This data is <Age since={report.staleSince} /> old. Reconnecting…
+        </Banner>
+      )}
+      <ClockSkewNotice context={context} />
+      <h1 className="visually-hidden">{`Overview of ${name}`}</h1>
+      <div className={styles.page}>
+        <ProblemsCard context={context} report={report} namespaces={namespaces} />
+        {usage !== null && <CapacityTotals usage={usage} />}
+        {overview !== null && (
+          <div className={styles.columns}>
+            <div className={styles.column}>
+              <WorkloadsCard context={context} workloads={[...overview.workloads, overview.claims]} />
+            </div>
+            <div className={styles.column}>
+              <NodesCard context={context} overview={overview} />
+              {controlPlane && (
+                <>
+                  <ServerCard controlPlane={controlPlane} />
+                  <CertificatesCard context={context} certificates={controlPlane.certificates} />
+                </>
+              )}
+            </div>
+          </div>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Totals are correct only if all nodes and Pods are readable. */
+function hasCapacity({ nodes, workloads }: Overview): boolean {
+  const pods = workloads.find(({ source }) => source.kind === 'Pod')
+  if (pods === undefined || pods.total > maxPodsForCapacity || nodes.total === 0) return false
+  return ['live', 'stale'].includes(pods.source.state) && pods.source.namespaces.length === 0
+}

@@ -1,0 +1,123 @@
+import { memo, type ReactNode, useState } from 'react'
+import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
+import { Age, Icon, MeaningMark } from '#renderer/components/ui/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { ClusterProblem } from '#shared/ipc/index.ts'
+import { healthMeaning } from '#shared/kinds/index.ts'
+import { type ContextId, isEqual } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Problems.module.css'
+import { AppLink, numberText } from './parts.tsx'
+
+interface ProblemRowProps {
+  readonly context: ContextId
+  readonly problem: ClusterProblem
+}
+
+const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
+  degraded: 'Failing',
+  progressing: 'Warning',
+  unknown: 'Unknown',
+}
+const collapsedAffected = 2
+const collapsedChain = 3
+
+/** One root cause. Expanding the row shows the chain, the evidence and the remedy. */
+export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
+  const [isExpanded, setIsExpanded] = useState(false)
+  const { state, title, detail, since, finding } = problem
+  const mapRef = problem.affected.find(({ ref }) => ref !== null)?.ref
+  return (
+    <li className={styles.row}>
+      <button
+        type="button"
+        className={styles.toggle}
+        aria-expanded={isExpanded}
+        onClick={() => setIsExpanded(!isExpanded)}
+      >
+        <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
+        <MeaningMark meaning={healthMeaning(state) ?? 'unknown'} />
+        <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
+        <strong>{title}</strong>
+      </button>
+      <span className={styles.age}>{since > 0 && <Age since={since} />}</span>
+      <span className={styles.links}>
+        {finding !== '' && <AppLink to={addressOf.findings(context, finding)}>Finding</AppLink>}
+        {mapRef && <AppLink to={addressOf.object(context, mapRef, 'tree')}>Map</AppLink>}
+      </span>
+      {!isExpanded && detail !== '' && (
+        <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>
+      )}
+      <p className={styles.objects}>
+        <span>
+          {(isExpanded
+            ? problem.chain
+            : problem.chain.toSpliced(1, problem.chain.length - collapsedChain)
+          ).map((object, index) => (
+            <span key={objectKey(object)}>
+              {index > 0 && ' → '}
+              <ObjectName context={context} object={object} />
+              {object.namespace !== '' && ` in ${object.namespace}`}
+            </span>
+          ))}
+        </span>
+        <Affected
+          context={context}
+          problem={problem}
+          limit={isExpanded ? problem.affected.length : collapsedAffected}
+        />
+      </p>
+      {isExpanded && (
+        <div className={styles.detail}>
+          <LinkedMessage
+            context={context}
+            namespace={problem.affected[0]?.namespace ?? ''}
+            text={detail || 'Kubernetes reported no further details.'}
+          />
+          {problem.evidence.map(({ text, at }) => (
+            <p key={text}>
+              {text}{' '}
+              {at > 0 && (
+                <span className={styles.age}>
+                  <Age since={at} /> ago
+                </span>
+              )}
+            </p>
+          ))}
+          {problem.remedy !== '' && (
+            <p>
+              <strong>Fix:</strong> {problem.remedy.replaceAll('`', '')}
+            </p>
+          )}
+        </div>
+      )}
+    </li>
+  )
+}, isEqual)
+
+function Affected({ context, problem, limit }: ProblemRowProps & { readonly limit: number }): ReactNode {
+  const { responsible, chain, affected, affectedCount, podCount } = problem
+  const others = affected.filter(object => !chain.some(each => objectKey(each) === objectKey(object)))
+  const shown = others.slice(0, limit)
+  const more = affectedCount - (affected.length - others.length) - shown.length
+  return (
+    <>
+      {shown.length > 0 && (
+        <span>
+          {shown.map((object, index) => (
+            <span key={objectKey(object)}>
+              {index === 0 ? 'Affects ' : ', '}
+              <ObjectName context={context} object={object} />
+              {object.namespace !== '' &&
+                object.namespace !== responsible.namespace &&
+                ` in ${object.namespace}`}
+            </span>
+          ))}
+          {more > 0 && ` and ${numberText(more)} more`}
+        </span>
+      )}
+      {podCount > (responsible.kind === 'Pod' ? 1 : 0) && <span>{counted(podCount, 'Pod')}</span>}
+    </>
+  )
+}

@@ -1,0 +1,118 @@
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { takesRowKeys, targetOf } from '#renderer/components/table/index.ts'
+import { Button, Chip, MeaningMark } from '#renderer/components/ui/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { isNotInDump } from '#shared/errors/index.ts'
+import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { ProblemRow } from './ProblemRow.tsx'
+import styles from './Problems.module.css'
+import { AppLink, Card, numberText } from './parts.tsx'
+import { ViolationsRow } from './ViolationsRow.tsx'
+
+interface ProblemsCardProps {
+  readonly context: ContextId
+  readonly report: ClusterProblems | null
+  /** The namespaces that the user's access is limited to. Empty without such a limit. */
+  readonly namespaces: readonly string[]
+}
+
+const initialRows = 10
+
+/** Everything that is wrong in the cluster, by root cause, the worst first. */
+export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
+  const [showsAll, setShowsAll] = useState(false)
+  const { problems = [], total: count = 0, risks = 0, unreadable: gaps = [] } = report ?? {}
+  const shown = showsAll ? problems : problems.slice(0, initialRows)
+  return (
+    <Card
+      title="Problems"
+      aside={count > 0 ? numberText(count) : undefined}
+      status={count > 0 && !report?.complete && <Chip>checking…</Chip>}
+    >
+      {count === 0 ? (
+        <NoProblems report={report} />
+      ) : (
+        <ol
+          className={styles.list}
+          aria-label="Problems"
+          tabIndex={-1}
+          onKeyDown={moveFocus}
+          {...takesRowKeys}
+        >
+          {shown.map(problem => (
+            <ProblemRow key={problem.id} context={context} problem={problem} />
+          ))}
+        </ol>
+      )}
+      {problems.length > initialRows && (
+        <div className={styles.footer}>
+          <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
+          {`Showing ${numberText(shown.length)} of ${numberText(count)}.`}
+          {showsAll && count > shown.length && (
+            <AppLink to={addressOf.map(context)}>See the rest on the map</AppLink>
+          )}
+        </div>
+      )}
+      {risks > 0 && (
+        <p className={styles.footer}>
+          <AppLink
+            to={addressOf.findings(context)}
+          >{`${counted(risks, 'risk')} in the admission configuration`}</AppLink>
+        </p>
+      )}
+      <ViolationsRow context={context} />
+      {gaps.length > 0 && <Gaps gaps={gaps} namespaces={namespaces} />}
+    </Card>
+  )
+}
+
+function moveFocus(event: KeyboardEvent): void {
+  const rows = [...event.currentTarget.children]
+  const index = rows.findIndex(row => row.contains(document.activeElement))
+  const row = rows[targetOf(commandOf(event), index, initialRows, rows.length) ?? -1]
+  if (row === undefined) return
+  event.preventDefault()
+  row.querySelector('button')?.focus()
+}
+
+function NoProblems({ report }: { readonly report: ClusterProblems | null }): ReactNode {
+  if (report === null || !report.complete) return <p className={styles.verdict}>Checking for problems…</p>
+  const isChecked = report.unreadable.length === 0 && report.staleSince === null
+  return (
+    <p className={styles.verdict} data-meaning={isChecked ? 'good' : 'unknown'}>
+      <MeaningMark meaning={isChecked ? 'good' : 'unknown'} />
+      {isChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
+    </p>
+  )
+}
+
+function Gaps({
+  gaps,
+  namespaces,
+}: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: Coverage['unreadable'] }): ReactNode {
+  const groups = Map.groupBy(gaps, ({ error }) =>
+    isNotInDump(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
+  )
+  const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
+  // Failures are unexpected, so they are named even when access is limited.
+  const named = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
+  return (
+    <details className={styles.gaps}>
+      <summary>
+        {namespaces.length > 0 && `Your access is limited to ${namesInWords(namespaces, 6)}. `}
+        {named.length > 0 && `Not fully checked: ${namesInWords(namesOf(named), 4)}`}
+      </summary>
+      <ul>
+        {[...groups].map(([reason, group]) => (
+          <li key={reason}>
+            <strong>{reason.replace(/\.$/, '')}:</strong> {namesOf(group).join(', ')}
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}

@@ -1,0 +1,103 @@
+import { Age, MeaningMark, momentText } from '#renderer/components/ui/index.ts'
+import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Overview.module.css'
+import { Card, numberText } from './parts.tsx'
+
+/** The API server's version and health. The problem list names the checks that fail. */
+export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
+  const { server, health, takenAt } = controlPlane
+  if (takenAt !== null) return <DumpCard server={server} takenAt={takenAt} />
+  return (
+    <Card title="API server" aside={`${server.version || 'version unknown'} ${server.platform}`}>
+      <dl className={styles.facts}>
+        {health.map(report => (
+          <HealthLine key={report.path} report={report} />
+        ))}
+      </dl>
+    </Card>
+  )
+}
+
+/** In place of a server, which a dump is not: when it was taken, as far as it tells. */
+function DumpCard({
+  server,
+  takenAt,
+}: {
+  readonly server: ControlPlane['server']
+  readonly takenAt: number
+}) {
+  return (
+    <Card title="Snapshot">
+      <dl className={styles.facts}>
+        <dt>Newest object timestamp</dt>
+        <dd>
+          {takenAt === 0 ? (
+            'unknown'
+          ) : (
+            <>
+              {momentText(takenAt)}
+              <span className={styles.quiet}>
+                <Age since={takenAt} /> ago
+              </span>
+            </>
+          )}
+        </dd>
+        {server.kubeletVersion !== undefined && (
+          <>
+            <dt>Kubelet version</dt>
+            <dd>
+              <code>{visibleText(server.kubeletVersion)}</code>
+            </dd>
+          </>
+        )}
+      </dl>
+    </Card>
+  )
+}
+
+function HealthLine({ report }: { readonly report: HealthReport }) {
+  const name = report.path === '/livez' ? 'Liveness' : 'Readiness'
+  return (
+    <>
+      <dt>
+        {name} <code className={styles.quiet}>{report.path}</code>
+      </dt>
+      <dd>
+        <HealthWords report={report} />
+      </dd>
+    </>
+  )
+}
+
+function HealthWords({ report }: { readonly report: HealthReport }) {
+  const { state, checks, checkedAt } = report
+  switch (state) {
+    case 'loading':
+      return <span className={styles.quiet}>Checking…</span>
+    case 'good':
+      return (
+        <span className={styles.line}>
+          <MeaningMark meaning="good" />
+          {checks.length === 0 ? 'ok' : `all ${numberText(checks.length)} checks pass`}
+          <span className={styles.quiet}>
+            <Age since={checkedAt} /> ago
+          </span>
+        </span>
+      )
+    case 'bad':
+      return (
+        <span className={styles.line}>
+          <MeaningMark meaning="bad" />
+          {`failed (${report.error?.status ?? 'error'})`}
+        </span>
+      )
+    case 'unreadable':
+      return (
+        <span className={styles.line}>
+          <MeaningMark meaning="unknown" />
+          {report.error?.kind === 'denied' ? 'forbidden' : 'unknown'}
+        </span>
+      )
+  }
+}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import type { CertificatePlace, WebhookInventory } from '#shared/ipc/index.ts'
+import { authorityCertificates, meaningOf } from './certificates.ts'
+
+const day = 86_400_000
+const certificate = (days: number, more: Partial<CertificatePlace> = {}): CertificatePlace => ({
+  place: 'server',
+  ref: null,
+  name: `in ${days}`,
+  subject: 'CN=a',
+  issuer: 'CN=b',
+  notBefore: 0,
+  notAfter: days * day,
+  ...more,
+})
+
+test.each([
+  [-1, 'bad'],
+  [3, 'bad'],
+  [20, 'warning'],
+  [60, 'good'],
+] as const)('a certificate that ends in %i days is %s', (days, meaning) => {
+  expect(meaningOf(certificate(days), 0)).toBe(meaning)
+})
+
+test('one that is not valid yet is bad', () => {
+  expect(meaningOf(certificate(60, { notBefore: day }), 0)).toBe('bad')
+})
+
+const ref = { resource: { group: 'a', version: 'v1', resource: 'webhooks' }, namespace: '', name: 'conf' }
+const webhooks = {
+  sources: [],
+  webhooks: [1, 2].map(id => ({
+    id: `${id}`,
+    ref,
+    webhook: { name: `hook-${id}` },
+    bundle: { certificates: [{ fingerprint: 'f', subject: 's', issuer: 'i', notBefore: 0, notAfter: 5 }] },
+  })),
+} as unknown as WebhookInventory
+
+test('a bundle that several webhooks of one object share stands once', () => {
+  expect(authorityCertificates(webhooks)).toMatchObject([{ place: 'authority', name: 'conf', notAfter: 5 }])
+  expect(authorityCertificates(null)).toEqual([])
+})

@@ -1,0 +1,67 @@
+import { type ReactNode, use } from 'react'
+import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
+import { Section } from '#renderer/components/ui/index.ts'
+import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
+import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
+import styles from './object/Object.module.css'
+
+const query = { start: 0, count: 200 }
+const maxUnfolded = 2
+
+/** Why the list may be incomplete. */
+function notesOf({ rows, gaps, total }: ViolationsView): readonly string[] {
+  const isUnaudited = total > 0 && rows.every(({ source }) => source !== undefined)
+  return [
+    ...(isUnaudited ? ['Only reported results are listed. The Admission tab shows all matching rules.'] : []),
+    ...(total > rows.length ? [`Showing ${rows.length} of ${total} results.`] : []),
+    ...(total > 0 ? gaps : []),
+  ]
+}
+
+/** An object's violations, and what acts on a workload's Pods. Never says "no violations", because the object may be unchecked. */
+export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNode {
+  const { PodAdmission } = use(AdmissionSlot)
+  const { namespace, name } = objectRef
+  const { group, resource } = objectRef.resource
+  const kind = useDiscovery(context)?.resources.find(
+    each => each.group === group && each.resource === resource,
+  )?.kind
+  const view = useStream(
+    'violations.view',
+    kind ? { context, object: { group, kind, namespace, name }, query } : null,
+  ).value
+  const isWorkload = podTemplatePath(resource, group)?.[0] === 'spec'
+  if (!isWorkload && !view?.total) return null
+  const { known = [], unknown = [] } = Object.groupBy(view?.rows ?? [], ({ effect }) =>
+    effect === 'unknown' ? 'unknown' : 'known',
+  )
+  const line = (row: Violation): ReactNode => (
+    <ViolationLine key={JSON.stringify(row)} context={context} violation={row} omit="object" />
+  )
+  const fold = (title: string, rows: readonly Violation[]): ReactNode =>
+    rows.length > 0 && (
+      <details>
+        <summary className={styles.hint}>{title}</summary>
+        {rows.map(line)}
+      </details>
+    )
+  const address = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
+  return (
+    <Section title="Admission" actions={<a href={address}>All violations</a>}>
+      {known.length > 0 && <div>{known.slice(0, maxUnfolded).map(line)}</div>}
+      {fold(counted(known.length - maxUnfolded, 'more result'), known.slice(maxUnfolded))}
+      {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
+      {fold(`${counted(unknown.length, 'rule')} not evaluated`, unknown)}
+      {view &&
+        notesOf(view).map(note => (
+          <p key={note} className={styles.hint}>
+            {note}
+          </p>
+        ))}
+    </Section>
+  )
+}

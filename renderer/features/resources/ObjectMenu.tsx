@@ -1,0 +1,78 @@
+import { type ReactNode, useRef, useState } from 'react'
+import { editObject } from '#renderer/components/panels/review.ts'
+import { copyText, type MenuEntry, PointMenu, useLater } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { resourceInfo } from '#shared/kinds/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { operationEntries } from './OperationButtons.tsx'
+import type { OperationAction } from './operationActions.ts'
+import { usePermissions } from './permissions.ts'
+import { offeredActions, streamActions } from './streamActions.ts'
+
+interface ObjectMenuProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+  /** In window coordinates. */
+  readonly at: { readonly x: number; readonly y: number }
+  /** Set if the menu is for several objects, for example `3 selected rows`. */
+  readonly selection?: string | undefined
+  readonly operations: readonly OperationAction[]
+  /** Actions that do not apply to the object in its current state. */
+  readonly inapplicable: ReadonlySet<string>
+  readonly onClose: () => void
+}
+
+/** A Pod has many actions. These are behind More. */
+const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'containers', 'labels', 'annotations'])
+
+/** The context menu of list rows and map nodes. It leaves out actions that the user has no permission for. */
+export function ObjectMenu(props: ObjectMenuProps): ReactNode {
+  const { context, objectRef: ref, at, selection, operations, inapplicable, onClose } = props
+  const [isExpanded, setIsExpanded] = useState(false)
+  const staysOpen = useRef(false)
+  const entry = useContextEntry(context)
+  const isSingle = selection === undefined
+  const what = selection ?? ref.name
+  const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
+  const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
+  const streams = offeredActions(streamActions(context, ref, entry), entry)
+  const direct = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
+  const { allows, isLoading } = usePermissions(context, ref, [...direct, ...operations])
+  // Wait briefly for the access reviews, so that entries do not move under the pointer.
+  const isOverdue = useLater(150)
+  if (isLoading && !isOverdue) return null
+  const entries: readonly MenuEntry[] = [
+    ...(isSingle
+      ? [
+          { id: 'open', label: 'Open', keys: '↵', run: () => open() },
+          { id: 'yaml', label: 'YAML', keys: 'y', run: () => open('yaml') },
+          { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
+          { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
+        ]
+      : [{ id: 'what', label: what, isDisabled: true, run: onClose }]),
+    ...direct.filter(allows),
+    ...operationEntries(operations.filter(allows)),
+  ]
+  const isFolded = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
+  const shown = isFolded ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
+  const expand = () => {
+    staysOpen.current = true
+    setIsExpanded(true)
+  }
+  const close = () => {
+    if (!staysOpen.current) onClose()
+    staysOpen.current = false
+  }
+  return (
+    <PointMenu
+      key={String(isExpanded)}
+      label={`Actions for ${what}`}
+      at={at}
+      entries={
+        shown.length < entries.length ? [...shown, { id: 'more', label: 'More…', run: expand }] : shown
+      }
+      onClose={close}
+    />
+  )
+}

@@ -1,0 +1,220 @@
+import {
+  ended,
+  livenessOf,
+  type Notice,
+  noticesOf,
+  progressText,
+  type TableSnapshot,
+} from '#renderer/components/table/index.ts'
+import { Age, Banner, Button, EmptyState, useLater, useNow } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextEntry, useIsDisconnected } from '#renderer/platform/live/index.ts'
+import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
+import type { ContextId, Resource } from '#shared/kube/index.ts'
+import { emptyReason } from './emptyReason.ts'
+
+export interface ListStateProps {
+  readonly snapshot: TableSnapshot
+  readonly plural: string
+  readonly isNamespaced: boolean
+  readonly contextName: (context: ContextId) => string
+  readonly change: (part: Partial<ListQuery>) => void
+}
+
+/** Lines above the rows: what holds for all of them, and sources that have none to give. */
+export function ListNotices({
+  snapshot,
+  plural,
+  isNamespaced,
+  contextName,
+  isBlocking,
+}: Omit<ListStateProps, 'change'> & { readonly isBlocking: boolean }) {
+  const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
+  const liveness = isDisconnected ? null : livenessOf(snapshot.sources)
+  // Without rows the reasons fill the place of the table.
+  const notices = isBlocking
+    ? []
+    : noticesOf(snapshot.sources, plural, isNamespaced).filter(
+        ({ canRetry }) => !(isDisconnected && canRetry),
+      )
+  return (
+    <>
+      {liveness?.state === 'stale' && (
+        <Banner
+          meaning="warning"
+          actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
+        >
+          <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
+          {ended(liveness.reason.message)}
+          {liveness.retryAt !== null && <RetryCountdown at={liveness.retryAt} />}
+        </Banner>
+      )}
+      {liveness?.state === 'relisting' && (
+        <Banner meaning="warning">
+          <strong>Reloading.</strong> This data is <Age since={liveness.since} /> old. Loaded{' '}
+          {progressText(liveness.received, liveness.total)}.
+        </Banner>
+      )}
+      {notices.map(notice => (
+        <Banner
+          key={notice.title}
+          meaning={notice.meaning}
+          actions={notice.canRetry ? <RetryButton contexts={contextsOf(notice)} /> : undefined}
+        >
+          {notice.readableNamespaces.length > 0 ? (
+            `Showing only the namespaces where you can list ${plural}: ${notice.readableNamespaces.join(', ')}.`
+          ) : (
+            <>
+              <strong>{notice.title}.</strong> {notice.detail} {sourceNames(notice, contextName)}
+            </>
+          )}
+        </Banner>
+      ))}
+    </>
+  )
+}
+
+/** What stands in place of the rows when there are none. */
+export function ListPlace({
+  snapshot,
+  plural,
+  isNamespaced,
+  query,
+  contextName,
+  change,
+  resource,
+}: ListStateProps & { readonly query: ListQuery; readonly resource: Resource }) {
+  const isPatient = useLater(200)
+  const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
+  const [source] = snapshot.sources
+  const isDump = useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
+  // Of a merged list the line above tells how each context stands.
+  const [notice] = query.merged.length > 0 ? [] : noticesOf(snapshot.sources, plural, isNamespaced)
+  if (snapshot.error !== null) {
+    return (
+      <EmptyState
+        meaning="bad"
+        title={`Could not load ${plural}`}
+        detail={snapshot.error.message}
+        causes={snapshot.error.causes}
+        actions={
+          <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
+        }
+      />
+    )
+  }
+  if (isDisconnected && notice?.canRetry === true) {
+    return (
+      <EmptyState
+        title={`${plural} will load after reconnecting`}
+        detail="The connection banner shows the error."
+      />
+    )
+  }
+  if (notice !== undefined) {
+    return (
+      <EmptyState
+        meaning={notice.meaning}
+        title={notice.title}
+        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
+        causes={notice.causes}
+        actions={<NoticeActions notice={notice} change={change} resource={resource} />}
+      />
+    )
+  }
+  const reason = emptyReason(snapshot, query, plural, isDump)
+  // Work under 200 ms shows no sign of itself.
+  if (reason.isPassing && !isPatient) return null
+  return (
+    <EmptyState
+      title={reason.title}
+      detail={reason.detail}
+      actions={
+        reason.canClear ? (
+          <>
+            {query.filter !== '' && <Button onPress={() => change({ filter: '' })}>Clear filter</Button>}
+            {(query.labelSelector !== '' || query.fieldSelector !== '') && (
+              <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>
+                Clear selectors
+              </Button>
+            )}
+            {query.namespaces.length > 0 && (
+              <Button onPress={() => change({ namespaces: [] })}>All namespaces</Button>
+            )}
+          </>
+        ) : undefined
+      }
+    />
+  )
+}
+
+function isDenied({ sources }: Notice): boolean {
+  return sources.some(({ status, namespace }) => status.phase === 'denied' && namespace === '')
+}
+
+function NoticeActions({
+  notice,
+  change,
+  resource,
+}: {
+  readonly resource: Resource
+  readonly notice: Notice
+  readonly change: ListStateProps['change']
+}) {
+  const { readableNamespaces } = notice
+  const denied = notice.sources.find(({ status }) => status.phase === 'denied')
+  return (
+    <>
+      {readableNamespaces.length > 1 && (
+        <Button look="primary" onPress={() => change({ namespaces: readableNamespaces })}>
+          {`Show ${readableNamespaces.length} accessible namespaces`}
+        </Button>
+      )}
+      {readableNamespaces.slice(0, 8).map(namespace => (
+        <Button key={namespace} onPress={() => change({ namespaces: [namespace] })}>
+          {`Namespace ${namespace}`}
+        </Button>
+      ))}
+      {denied && (
+        <Button
+          onPress={() =>
+            navigate(
+              addressOf.forbidden(denied.context, 'list', {
+                resource,
+                namespace: denied.namespace,
+                name: '',
+              }),
+            )
+          }
+        >
+          Check permissions
+        </Button>
+      )}
+      {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
+      {notice.isRequestWrong && (
+        <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
+      )}
+    </>
+  )
+}
+
+function RetryButton({ contexts }: { readonly contexts: readonly ContextId[] }) {
+  const retry = () => {
+    for (const context of new Set(contexts)) void engine.call('contexts.retry', { context })
+  }
+  return <Button onPress={retry}>Retry</Button>
+}
+
+function RetryCountdown({ at }: { readonly at: number }) {
+  const now = useNow(1000)
+  return at > now ? ` Retrying in ${Math.ceil((at - now) / 1000)} s.` : ' Retrying…'
+}
+
+function contextsOf(notice: Notice): readonly ContextId[] {
+  return notice.sources.map(({ context }) => context)
+}
+
+function sourceNames(notice: Notice, contextName: (context: ContextId) => string): string {
+  const names = new Set(notice.sources.map(({ context }) => contextName(context)))
+  return names.size > 1 ? `(${[...names].join(', ')})` : ''
+}

@@ -1,0 +1,191 @@
+import { useState } from 'react'
+import { createObject } from '#renderer/components/panels/create.ts'
+import {
+  choosableColumns,
+  focusRows,
+  type TableSnapshot,
+  type ViewParams,
+} from '#renderer/components/table/index.ts'
+import { Button, Chip, FilterField, Icon, Menu, MultiSelect } from '#renderer/components/ui/index.ts'
+import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
+import type { ListQuery } from '#renderer/routing/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
+import { kindKey } from '../kinds.ts'
+import { operationEntries } from '../OperationButtons.tsx'
+import type { OperationAction } from '../operationActions.ts'
+import { useIsCreateDenied, usePermissions } from '../permissions.ts'
+import { ContextsSelect } from './ContextsSelect.tsx'
+import { CopyMenu } from './CopyMenu.tsx'
+import { filterHint } from './filterHint.ts'
+import { NamespaceSelect } from './NamespaceSelect.tsx'
+import styles from './ResourceList.module.css'
+import { SelectorFields } from './SelectorFields.tsx'
+import { UsageNote } from './UsageNote.tsx'
+import { type ColumnChoice, keepColumns } from './useColumnChoice.ts'
+import { figureColumns, type ListUsage } from './useUsageFigures.ts'
+import type { YamlCopying } from './useYamlCopy.ts'
+
+export interface ListToolbarProps {
+  readonly context: ContextId
+  readonly resource: Resource
+  readonly kind: ResourceInfo | null
+  readonly plural: string
+  readonly query: ListQuery
+  readonly params: ViewParams
+  readonly snapshot: TableSnapshot
+  readonly selected: ReadonlySet<string>
+  /** The selected rows, else the active one. */
+  readonly chosen: readonly Row[]
+  readonly yaml: YamlCopying
+  /** What can be done to the chosen rows. */
+  readonly operations: readonly OperationAction[]
+  readonly refOf: (row: Row) => ObjectRef
+  readonly contextName: (row: Row) => string
+  readonly columns: ColumnChoice
+  readonly usage: ListUsage
+  readonly hasInspector: boolean
+  readonly onInspector: () => void
+  readonly change: (part: Partial<ListQuery>) => void
+}
+
+/** What a list shows and how: contexts, namespaces, filter, selectors, columns, copying. */
+export function ListToolbar(props: ListToolbarProps) {
+  const { context, kind, plural, query, snapshot, selected, change } = props
+  const [wantsSelectors, setWantsSelectors] = useState(false)
+  const hasSelectors = wantsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
+  const hint = filterHint(query.filter, snapshot.columns)
+  return (
+    <div className={styles.toolbar} role="toolbar" aria-label={`${plural} toolbar`}>
+      <ContextsSelect home={context} merged={query.merged} onChange={merged => change({ merged })} />
+      {kind?.namespaced !== false && (
+        <NamespaceSelect
+          contexts={[context, ...query.merged]}
+          selected={query.namespaces}
+          onChange={namespaces => change({ namespaces })}
+        />
+      )}
+      <div className={styles.filter}>
+        <FilterField
+          label={`Filter ${plural}`}
+          value={query.filter}
+          onChange={filter => change({ filter })}
+          onSubmit={focusRows}
+        />
+      </div>
+      <Button isPressed={hasSelectors} onPress={() => setWantsSelectors(!wantsSelectors)}>
+        Selectors
+      </Button>
+      <span className={styles.gap} />
+      <UsageNote usage={props.usage} />
+      {selected.size > 0 && <Chip>{`${selected.size} selected`}</Chip>}
+      <ListOperations {...props} />
+      <CreateButton {...props} />
+      <CopyMenu
+        params={props.params}
+        selected={selected}
+        chosen={props.chosen}
+        matching={snapshot.matching}
+        yaml={props.yaml}
+        contextName={props.contextName}
+      />
+      <ColumnChooser {...props} />
+      <span className={styles.details}>
+        <Button isPressed={props.hasInspector} keys="i" onPress={props.onInspector}>
+          Details
+        </Button>
+      </span>
+      {hint !== null && (
+        <p className={styles.filterHint} role="status">
+          {hint}
+        </p>
+      )}
+      {hasSelectors && <SelectorFields {...props} takesFocus={wantsSelectors} />}
+    </div>
+  )
+}
+
+/** Access reviews run only while the user reaches for the menu, not for every row that the cursor passes. */
+function ListOperations({ context, operations, chosen, snapshot, refOf }: ListToolbarProps) {
+  const row = chosen[0] ?? snapshot.rows[0]
+  const [checkedKey, setCheckedKey] = useState<string | undefined>()
+  const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
+  const { allows } = usePermissions(row?.context ?? context, ref, operations)
+  if (operations.length === 0) return null
+  const allowed = operationEntries(operations.filter(allows))
+  const none = {
+    id: 'none',
+    label: 'No permission to change these objects',
+    isDisabled: true,
+    run: () => undefined,
+  }
+  const check = () => setCheckedKey(row?.key)
+  return (
+    <span onPointerEnter={check} onFocusCapture={check}>
+      <Menu
+        label="Actions"
+        trigger={
+          <Button>
+            Actions <Icon name="chevronDown" />
+          </Button>
+        }
+        entries={allowed.length > 0 ? allowed : [none]}
+      />
+    </span>
+  )
+}
+
+/** Checks the namespace that a new draft starts in, and the list's other namespaces only if that is denied. */
+function CreateButton({ context, resource, kind, query }: ListToolbarProps) {
+  const entry = useContextEntry(context)
+  const { names, incomplete } = useNamespaces([context])
+  const isOffered =
+    kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
+  const first = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
+  const all = incomplete.length === 0 ? names : []
+  const listed = first === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : all
+  const isFirstDenied = useIsCreateDenied(context, resource, isOffered ? [first] : [])
+  const isDenied = useIsCreateDenied(context, resource, isFirstDenied ? listed : [])
+  if (kind === null || !isOffered || isDenied) return null
+  return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
+}
+
+function ColumnChooser({ snapshot, resource, query, columns: choice, usage, change }: ListToolbarProps) {
+  const columns = [...choosableColumns(snapshot.columns), ...(usage.hasFigures ? figureColumns : [])]
+  const isShown = (name: string, priority: number) =>
+    !choice.hidden.includes(name) && (choice.isWide || priority === 0)
+  const shown = columns.filter(({ name, priority }) => isShown(name, priority)).map(({ name }) => name)
+  const choose = (ids: readonly string[]) => {
+    const isWide = columns.some(({ name, priority }) => priority > 0 && ids.includes(name))
+    const hidden = columns
+      .filter(({ name, priority }) => !ids.includes(name) && (isWide || priority === 0))
+      .map(({ name }) => name)
+    keepColumns(kindKey(resource), { isWide, hidden })
+    // Columns that came with the address give way to the reader's own choice.
+    if (query.isWide || query.hidden.length > 0) change({ isWide: false, hidden: [] })
+  }
+  const hasWidths = Object.keys(choice.widths).length > 0
+  return (
+    <MultiSelect
+      label="Columns"
+      noneText="name only"
+      isTextHidden
+      options={columns.map(({ name, priority }) => ({
+        id: name,
+        label: priority > 0 ? `${name} · wide` : name,
+      }))}
+      selected={shown}
+      onChange={choose}
+      note={
+        <>
+          To resize a column, drag the edge of its header, or focus the edge and press the arrow keys.{' '}
+          {hasWidths && (
+            <Button look="quiet" onPress={() => keepColumns(kindKey(resource), { widths: {} })}>
+              Reset widths
+            </Button>
+          )}
+        </>
+      }
+    />
+  )
+}

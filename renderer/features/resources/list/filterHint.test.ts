@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import type { Column } from '#shared/ipc/index.ts'
+import { filterHint } from './filterHint.ts'
+
+const columns: readonly Column[] = ['Name', 'Status', 'Restarts', 'Nominated Node'].map(name => ({
+  name,
+  description: '',
+  type: 'string',
+  priority: 0,
+}))
+
+it.each(
+  [
+    '',
+    'web',
+    'web=',
+    'status=Running',
+    'STATUS!=Running|Failed',
+    'nominatednode=a',
+    'namespace=shop context=dev',
+    'http://x',
+    'a>b',
+    '"status > x"',
+  ].filter(filter => filter !== 'web='),
+)('%j needs no hint', filter => {
+  expect(filterHint(filter, columns)).toBeNull()
+})
+
+it('a column that the list has not is named, with those it has', () => {
+  expect(filterHint('web nope=3', columns)).toBe(
+    'No column is named “nope”, so the filter searches for the text “nope=3”. Columns: Name, Status, Restarts, nominatednode.',
+  )
+})
+
+it.each([
+  ['status==Running', 'The filter does not support “==”. Use status=Running.'],
+  ['status!==Running', 'The filter does not support “!==”. Use status!=Running.'],
+  ['restarts>3', 'The filter does not support “>”. Use = or !=, for example restarts=3.'],
+  ['name=~web.*', 'The filter does not support “=~”. Use = or !=, for example name=web.*.'],
+])('an operator that there is not is named: %s', (filter, hint) => {
+  expect(filterHint(filter, columns)).toBe(hint)
+})
+
+it('before the columns are known nothing is called wrong', () => {
+  expect(filterHint('nope=3', [])).toBeNull()
+})

@@ -1,0 +1,66 @@
+import { announce } from '#renderer/components/ui/index.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import type { Column, Row } from '#shared/ipc/index.ts'
+import { resourceInfo } from '#shared/kinds/index.ts'
+import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import { type OperationAction, operationActions } from '../operationActions.ts'
+
+/**
+ * What can be done to the chosen rows. None where they are of several contexts, because a plan is of
+ * one, and none where some of the selection were never seen, because part of it would be left out.
+ */
+export function operationsOfRows(
+  rows: readonly Row[],
+  selected: number,
+  kind: ResourceInfo | null,
+  refOf: (row: Row) => ObjectRef,
+  columns: readonly Pick<Column, 'name'>[],
+): readonly OperationAction[] {
+  const [first] = rows
+  if (first === undefined || (selected > 0 && rows.length !== selected)) return []
+  if (rows.some(({ context }) => context !== first.context)) return []
+  const entry = currentContexts().find(({ id }) => id === first.context) ?? null
+  return operationActions(
+    first.context,
+    rows.map(refOf),
+    kind,
+    entry,
+    inapplicableToRows(rows, kind, columns),
+  )
+}
+
+/** The selected rows, else the active one, of those that were seen. */
+export function markedRows(
+  selected: ReadonlySet<string>,
+  active: Row | undefined,
+  seen: readonly (Row | undefined)[],
+): readonly Row[] {
+  if (selected.size === 0) return active === undefined ? [] : [active]
+  const rows = new Map<string, Row>()
+  for (const row of seen) if (row !== undefined && selected.has(row.key)) rows.set(row.key, row)
+  return [...rows.values()]
+}
+
+/** Asks how the rows are to be deleted, or says why they cannot be. */
+export function deleteRows(operations: readonly OperationAction[]): void {
+  const deletion = operations.find(({ id }) => id === 'delete')
+  if (deletion !== undefined) deletion.run()
+  else
+    announce(
+      'Cannot delete the selected rows together. Select rows from only one context. If some selected rows are not loaded yet, scroll to load them.',
+    )
+}
+
+/** The actions that apply to none of the rows in their current state. */
+export function inapplicableToRows(
+  rows: readonly Row[],
+  kind: ResourceInfo | null,
+  columns: readonly Pick<Column, 'name'>[],
+): ReadonlySet<string> {
+  const inapplicable = kind === null ? undefined : resourceInfo(kind)?.inapplicable
+  const names = columns.map(({ name }) => name.toLowerCase())
+  const [first = [], ...others] = rows.map(
+    ({ cells, health }) => inapplicable?.(column => String(cells[names.indexOf(column)] ?? ''), health) ?? [],
+  )
+  return new Set(first.filter(id => others.every(ids => ids.includes(id))))
+}

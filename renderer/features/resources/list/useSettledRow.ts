@@ -1,0 +1,22 @@
+import { useEffect, useRef, useState } from 'react'
+import type { Row } from '#shared/ipc/index.ts'
+
+/** Shorter than a deliberate key press, longer than key repeat. */
+const settleMs = 120
+
+/** Follows the active row, but skips the rows that a held key passes over. */
+export function useSettledRow(row: Row | undefined): Row | undefined {
+  const [settled, setSettled] = useState(row)
+  const movedAt = useRef(0)
+  const lastKey = useRef(row?.key)
+  useEffect(() => {
+    const now = performance.now()
+    const sinceMove = now - movedAt.current
+    if (row?.key !== lastKey.current) movedAt.current = now
+    lastKey.current = row?.key
+    if (sinceMove >= settleMs) return setSettled(row)
+    const timer = setTimeout(() => setSettled(row), settleMs)
+    return () => clearTimeout(timer)
+  }, [row])
+  return settled
+}

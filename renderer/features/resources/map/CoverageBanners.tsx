@@ -1,0 +1,59 @@
+import type { ReactNode } from 'react'
+import { Age, Banner } from '#renderer/components/ui/index.ts'
+import type { ResourceMap } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './Map.module.css'
+
+/** What the map does not show, or may show wrongly. */
+export function CoverageBanners({
+  map,
+  hasFrames,
+}: {
+  readonly map: ResourceMap
+  readonly hasFrames: boolean
+}): ReactNode {
+  // A frame shows its own count of omitted objects.
+  const omitted = hasFrames ? 0 : (map.groups[0]?.omitted ?? 0)
+  return (
+    <div className={styles.banners}>
+      {map.staleSince !== null && (
+        <Banner meaning="warning">
+          <span>
+            The connection was lost <Age since={map.staleSince} /> ago. The map shows the last known state.
+          </span>
+        </Banner>
+      )}
+      <UnreadableKinds unreadable={map.unreadable} />
+      {map.notices.map(notice => (
+        <Banner key={notice} meaning="warning">
+          {notice}
+        </Banner>
+      ))}
+      {map.omittedGroups > 0 && (
+        <Banner meaning="unknown">
+          {`${counted(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`}
+        </Banner>
+      )}
+      {omitted > 0 && <Banner meaning="unknown">{`${counted(omitted, 'more object')} not shown.`}</Banner>}
+    </div>
+  )
+}
+
+/** One line that expands to the error for each kind. */
+export function UnreadableKinds({ unreadable }: Pick<ResourceMap, 'unreadable'>): ReactNode {
+  if (unreadable.length === 0) return null
+  return (
+    <Banner meaning="unknown">
+      <details>
+        <summary>{`Could not fully read ${counted(unreadable.length, 'kind')}. Some objects may be missing.`}</summary>
+        <ul className={styles.errors}>
+          {unreadable.map(({ kind, error }) => (
+            <li key={`${kind} ${error.message}`}>
+              <strong>{kind}</strong>: {error.message}
+            </li>
+          ))}
+        </ul>
+      </details>
+    </Banner>
+  )
+}

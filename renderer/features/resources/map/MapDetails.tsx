@@ -1,0 +1,204 @@
+import { memo, type ReactNode, useRef } from 'react'
+import type { GraphStatus, Point } from '#renderer/components/graph/model.ts'
+import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
+import { Button, Chip, Icon, type MenuEntry, useLater } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
+import { type ContextId, isEqual, type ObjectRef } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import type { AdmissionProps } from '../admissionSlot.ts'
+import { ObjectAdmission } from '../ObjectAdmission.tsx'
+import { usePermissions } from '../permissions.ts'
+import { streamActions } from '../streamActions.ts'
+import styles from './Map.module.css'
+import { relationsOf } from './relations.ts'
+import { nodeStatus, stateStatus } from './status.ts'
+import { groupSource, itemId, type MapItem } from './toGraph.ts'
+
+interface MapDetailsProps {
+  readonly context: ContextId
+  readonly item: MapItem
+  readonly coverage: Coverage
+  /** The actions of the group or the stack. */
+  readonly actions: readonly MenuEntry[]
+  readonly onMenu: (at: Point) => void
+  readonly onSelect: (id: string | null) => void
+}
+
+/** The health, cause, relations and actions of the selected node or group. */
+export function MapDetails({
+  context,
+  item,
+  coverage,
+  actions,
+  onMenu,
+  onSelect,
+}: MapDetailsProps): ReactNode {
+  const { group, node } = item
+  const ref = node?.object?.ref ?? null
+  const namespace = node === null ? group.namespace : (node.object?.namespace ?? '')
+  const hasAdmission =
+    node?.card !== undefined || /^(Deployment|StatefulSet|DaemonSet|CronJob)$/.test(node?.kind ?? '')
+  const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
+  return (
+    <section className={styles.details} aria-label="Details">
+      <div className={styles.head}>
+        <h2 className={styles.name}>{node?.title ?? group.title}</h2>
+        <span className={styles.caption}>{caption}</span>
+        <span className={styles.actions}>
+          {actions.map(({ id, label, run }) => (
+            <Button key={id} onPress={run}>
+              {label}
+            </Button>
+          ))}
+          {ref !== null && <ObjectButtons context={context} objectRef={ref} onMenu={onMenu} />}
+          <Button look="quiet" label="Close details" onPress={() => onSelect(null)}>
+            <Icon name="close" />
+          </Button>
+        </span>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be focusable */}
+      <div className={styles.content} tabIndex={0}>
+        <dl className={styles.facts}>
+          {node === null ? (
+            <>
+              <StatusFact label="Worst health" status={stateStatus(group.state, coverage)} />
+              <div>
+                <dt>Contains</dt>
+                <dd>{counted(group.count, 'object')}</dd>
+              </div>
+            </>
+          ) : (
+            <>
+              <StatusFact label="Health" status={nodeStatus(node, coverage)} />
+              {node.below !== null && (
+                <StatusFact label="Worst downstream" status={stateStatus(node.below, coverage)} />
+              )}
+              {node.card && !node.card.isExpanded && <FoldedFacts context={context} card={node.card} />}
+              <Relations group={group} node={node} onSelect={onSelect} />
+            </>
+          )}
+        </dl>
+        <div className={styles.cause}>
+          {node?.cause ? <Cause context={context} cause={node.cause} /> : node?.health.message}
+        </div>
+        {hasAdmission && ref !== null && (
+          <div className={styles.admission}>
+            <Admission key={item.id} context={context} objectRef={ref} />
+          </div>
+        )}
+      </div>
+    </section>
+  )
+}
+
+/** Waits a moment, so that traces delay neither the first paint nor moving through cards by keyboard. */
+const Admission = memo(function Admission(props: AdmissionProps): ReactNode {
+  return useLater(300) && <ObjectAdmission {...props} />
+}, isEqual)
+
+const Cause = memo(CauseNotice, isEqual)
+
+function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd>
+        <Chip meaning={status.meaning ?? undefined}>{status.text || 'No status'}</Chip>
+      </dd>
+    </div>
+  )
+}
+
+const maxRelations = 6
+
+function FoldedFacts({
+  context,
+  card,
+}: {
+  readonly context: ContextId
+  readonly card: WorkloadCard
+}): ReactNode {
+  return (
+    <>
+      {card.services.length > 0 && (
+        <div>
+          <dt>{card.services.length === 1 ? 'Service' : 'Services'}</dt>
+          <dd>
+            {card.services.map(
+              ({ name, ref }) =>
+                ref && (
+                  <a key={name} href={addressOf.object(context, ref)}>
+                    {name}
+                  </a>
+                ),
+            )}
+          </dd>
+        </div>
+      )}
+      {card.folded > 0 && (
+        <div>
+          <dt>Folded</dt>
+          <dd>{counted(card.folded, 'object')}</dd>
+        </div>
+      )}
+    </>
+  )
+}
+
+/** All edges of a node, including those that the outline's spanning tree leaves out. */
+function Relations(
+  props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
+) {
+  const { group, node, onSelect } = props
+  return relationsOf(group, node).map(([label, others]) => (
+    <div key={label}>
+      <dt>{label}</dt>
+      <dd>
+        {others.slice(0, maxRelations).map(other => (
+          <button
+            key={other.id}
+            type="button"
+            className={styles.link}
+            onClick={() => onSelect(itemId(group, other.id))}
+          >
+            {other.type === 'stack' ? other.title : `${other.kind} ${other.title}`}
+          </button>
+        ))}
+        {others.length > maxRelations && `${others.length - maxRelations} more`}
+      </dd>
+    </div>
+  ))
+}
+
+function ObjectButtons(
+  props: { readonly objectRef: ObjectRef } & Pick<MapDetailsProps, 'context' | 'onMenu'>,
+) {
+  const { context, objectRef, onMenu } = props
+  const entry = useContextEntry(context)
+  const logs = streamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
+  const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logs)
+  const open = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
+  const button = useRef<HTMLButtonElement>(null)
+  const showMenu = () => {
+    const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {}
+    onMenu({ x: left, y: bottom })
+  }
+  return (
+    <>
+      <Button onPress={open()}>Open</Button>
+      {logs.filter(allows).map(({ id, label, run }) => (
+        <Button key={id} onPress={run}>
+          {label}
+        </Button>
+      ))}
+      <Button onPress={open('yaml')}>YAML</Button>
+      <Button onPress={open('admission')}>Trace</Button>
+      <Button ref={button} onPress={showMenu}>
+        Actions
+        <Icon name="chevronDown" />
+      </Button>
+    </>
+  )
+}

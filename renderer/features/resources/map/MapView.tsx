@@ -1,0 +1,147 @@
+import { type ReactNode, useRef, useState } from 'react'
+import type { GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
+import { Button, EmptyState, FilterField, Icon, SearchSelect, Select } from '#renderer/components/ui/index.ts'
+import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import styles from './Map.module.css'
+import { MapPane } from './MapPane.tsx'
+import type { MapFilter } from './useMap.ts'
+
+interface MapViewProps {
+  readonly context: ContextId
+  /** Null for the context's namespace. Empty for all namespaces. */
+  readonly namespace: string | null
+  /** The ID of the group to show alone. Empty for all groups. */
+  readonly group: string
+}
+
+const initialFilter: MapFilter = { groupBy: 'application', find: '', problemsOnly: false, group: '' }
+const groupings = [
+  { id: 'application', label: 'Application' },
+  { id: 'namespace', label: 'Namespace' },
+]
+
+/** The map of a namespace or of the whole cluster. */
+export function MapView({ context, namespace: requested, group }: MapViewProps): ReactNode {
+  const entry = useContextEntry(context)
+  const namespace = requested ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
+  const pane = useRef<GraphViewHandle>(null)
+  const [state, setState] = useState({ ...initialFilter, group })
+  // A link to a group shows all of it, whatever was filtered before.
+  const filter = state.group === group ? state : { ...initialFilter, group }
+  if (filter !== state) setState(filter)
+  const change = (part: Partial<MapFilter>) => setState({ ...filter, ...part })
+  const groupAddress = ({ id, namespace: own }: MapGroup) => {
+    if (filter.groupBy === 'application') return group === '' ? addressOf.map(context, requested, id) : null
+    return own === '' || own === namespace ? null : addressOf.map(context, own)
+  }
+  const showAll = () => navigate(addressOf.map(context, requested))
+  const toolbar = (
+    <>
+      <NamespacePicker context={context} value={namespace} />
+      {group === '' ? (
+        <Select
+          label="Group by"
+          options={groupings}
+          value={filter.groupBy}
+          onChange={id => change({ groupBy: id === 'namespace' ? id : 'application' })}
+        />
+      ) : (
+        <Button onPress={showAll}>
+          <Icon name="back" />
+          All applications
+        </Button>
+      )}
+      <Button isPressed={filter.problemsOnly} onPress={() => change({ problemsOnly: !filter.problemsOnly })}>
+        Problems only
+      </Button>
+      <span className={styles.find}>
+        <FilterField
+          label="Find in map"
+          value={filter.find}
+          onChange={text => change({ find: text.slice(0, 256) })}
+          onSubmit={() => pane.current?.focus()}
+        />
+      </span>
+    </>
+  )
+  return (
+    <MapPane
+      ref={pane}
+      context={context}
+      scope={{ type: 'namespace', namespace }}
+      filter={{ ...filter, find: filter.find.trim() }}
+      fileName={`map-${namespace || 'cluster'}`}
+      groupAddress={groupAddress}
+      toolbar={toolbar}
+      empty={map => <Empty map={map} filter={filter} onChange={change} />}
+    />
+  )
+}
+
+/** Not a valid namespace name. */
+const allNamespaces = '*'
+
+function NamespacePicker({
+  context,
+  value,
+}: {
+  readonly context: ContextId
+  readonly value: string
+}): ReactNode {
+  const { names, incomplete } = useNamespaces([context])
+  return (
+    <SearchSelect
+      label="Namespace"
+      noneText="all"
+      options={[{ id: allNamespaces, label: 'All namespaces' }, ...names.map(id => ({ id, label: id }))]}
+      value={value}
+      onChange={id => navigate(addressOf.map(context, id === allNamespaces ? '' : id))}
+      allowsOthers={incomplete.length > 0}
+      note={
+        incomplete.length > 0
+          ? 'No permission to list namespaces. Enter a name to use another one.'
+          : undefined
+      }
+    />
+  )
+}
+
+interface EmptyProps {
+  readonly map: ResourceMap
+  readonly filter: MapFilter
+  readonly onChange: (part: Partial<MapFilter>) => void
+}
+
+function Empty({ map, filter, onChange }: EmptyProps): ReactNode {
+  const clear = <Button onPress={() => onChange({ find: '', problemsOnly: false })}>Clear filters</Button>
+  const isPartial = map.unreadable.length > 0
+  if (filter.find.trim() !== '')
+    return (
+      <EmptyState
+        title="No matches"
+        detail={`No object or group matches “${filter.find}”.`}
+        actions={clear}
+      />
+    )
+  if (filter.problemsOnly) {
+    const isChecked = !isPartial && map.staleSince === null
+    const title = isChecked ? 'No problems found' : 'No problems in the objects that could be checked'
+    return <EmptyState meaning={isChecked ? undefined : 'unknown'} title={title} actions={clear} />
+  }
+  if (filter.group !== '')
+    return (
+      <EmptyState title="Application not found" detail="Select another namespace, or All applications." />
+    )
+  return isPartial ? (
+    <EmptyState
+      meaning="unknown"
+      title="No readable objects"
+      detail="Select a namespace that you have access to."
+    />
+  ) : (
+    <EmptyState title="No objects to show" detail="Select another namespace." />
+  )
+}

@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react'
+import type { Point } from '#renderer/components/graph/model.ts'
+import { useLater } from '#renderer/components/ui/index.ts'
+import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { ObjectMenu } from '../ObjectMenu.tsx'
+import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+
+interface NodeMenuProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+  readonly at: Point
+  readonly onClose: () => void
+}
+
+/** The menu of a list row, for a node. It reads the object to find out which actions apply. */
+export function NodeMenu({ context, objectRef, at, onClose }: NodeMenuProps): ReactNode {
+  const object = useStream('objects.watch', { context, ref: objectRef }).value?.object ?? null
+  const kind = kindOf(useDiscovery(context)?.resources, objectRef.resource)
+  const entry = useContextEntry(context)
+  const isOverdue = useLater(300)
+  if (object === null && !isOverdue) return null
+  const inapplicable = object === null ? new Set<string>() : inapplicableTo(object)
+  const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
+  return <ObjectMenu {...{ context, objectRef, at, inapplicable, operations, onClose }} />
+}

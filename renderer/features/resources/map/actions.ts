@@ -1,0 +1,65 @@
+/** What can be done with a group or a node of the map. */
+
+import { editObject } from '#renderer/components/panels/review.ts'
+import type { MenuEntry } from '#renderer/components/ui/index.ts'
+import { currentContexts } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { streamActions } from '../streamActions.ts'
+import { isExpandable, type MapItem } from './toGraph.ts'
+
+export interface ActionSources {
+  readonly context: ContextId
+  /** The address that shows only the item's group. Null if it is already shown alone. */
+  readonly groupAddress: (group: MapItem['group']) => string | null
+  readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
+}
+
+/** The actions of groups, cards and stacks. Objects also have `ObjectMenu`. */
+export function itemActions(item: MapItem, sources: ActionSources): readonly MenuEntry[] {
+  const { group, node } = item
+  const toggle = (id: string, expands: boolean, label = expands ? 'Expand' : 'Collapse') => [
+    { id: 'toggle', label, run: () => sources.setExpanded(item, id, expands) },
+  ]
+  const link = (id: string, label: string, address: string | null) =>
+    address === null ? [] : [{ id, label, run: () => navigate(address) }]
+  if (node?.type === 'stack') return toggle(node.id, true)
+  if (node?.card && isExpandable(node.card)) return toggle(node.id, !node.card.isExpanded)
+  if (node !== null) return node.stack === null ? [] : toggle(node.stack, false, 'Collapse stack')
+  const { application } = group
+  const release = application?.source === 'Helm release' ? application : null
+  return [
+    ...link('open', 'Open map', sources.groupAddress(group)),
+    ...link(
+      'helm',
+      'Open release',
+      release && addressOf.helm(sources.context, release.namespace, release.name),
+    ),
+    ...cardActions(item, sources),
+    ...toggle(group.id, !group.isExpanded),
+  ]
+}
+
+function cardActions(item: MapItem, { setExpanded }: ActionSources): readonly MenuEntry[] {
+  const cards = item.group.nodes.filter(({ card }) => card && isExpandable(card))
+  const expands = cards.some(({ card }) => !card?.isExpanded)
+  const run = (): void => {
+    for (const { id } of cards) setExpanded(item, id, expands)
+  }
+  return cards.length === 0
+    ? []
+    : [{ id: 'cards', label: expands ? 'Expand workloads' : 'Collapse workloads', run }]
+}
+
+const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 'fields', 'events'])
+
+/** Runs an object shortcut, as on a list row. Returns whether the command is one. */
+export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
+  const entry = currentContexts().find(({ id }) => id === context) ?? null
+  const stream = streamActions(context, ref, entry).find(({ action }) => action === command)
+  if (tabCommands.has(command)) navigate(addressOf.object(context, ref, command))
+  else if (command === 'edit') editObject(context, ref)
+  else if (stream !== undefined) stream.run()
+  else return false
+  return true
+}

@@ -1,0 +1,29 @@
+import type { MapGroup, MapNode } from '#shared/ipc/index.ts'
+import type { EdgeType } from '#shared/kinds/index.ts'
+
+const incomingLabels: Readonly<Record<EdgeType, string>> = {
+  owns: 'owned by',
+  selects: 'selected by',
+  routes: 'routed from',
+  mounts: 'mounted by',
+  configures: 'used by',
+  scales: 'scaled by',
+  runsAs: 'used by',
+  uses: 'used by',
+  blockedBy: 'blocks',
+}
+
+/** The nodes that are one edge away, by relation. Incoming edges come first. */
+export function relationsOf({ nodes, edges }: MapGroup, { id }: MapNode): [string, readonly MapNode[]][] {
+  const byId = new Map(nodes.map(node => [node.id, node]))
+  const related = [
+    ...edges
+      .filter(({ to }) => to === id)
+      .map(({ type, from }) => ({ label: incomingLabels[type], other: from })),
+    ...edges.filter(({ from }) => from === id).map(({ label, to }) => ({ label, other: to })),
+  ]
+  return [...Map.groupBy(related, ({ label }) => label)].map(([label, links]) => [
+    label,
+    [...new Set(links.flatMap(({ other }) => byId.get(other) ?? []))],
+  ])
+}

@@ -1,0 +1,143 @@
+/** Converts a resource map to the graph component's model. */
+
+import type { GraphGroup, GraphHeader, GraphNode } from '#renderer/components/graph/model.ts'
+import type { MapEdge, MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { iconOf } from './icons.ts'
+import { nodeStatus, stateStatus } from './status.ts'
+
+/** A group, or a node in it. */
+export interface MapItem {
+  readonly id: string
+  readonly group: MapGroup
+  readonly node: MapNode | null
+}
+
+/** Node IDs are unique only within their group. */
+export const itemId = (group: MapGroup, node = ''): string => `${group.id}\t${node}`
+
+/** All groups and nodes by their ID in the graph. */
+export function itemsOf(map: ResourceMap | null): ReadonlyMap<string, MapItem> {
+  const items = new Map<string, MapItem>()
+  for (const group of map?.groups ?? [])
+    for (const node of [null, ...group.nodes]) {
+      const id = itemId(group, node?.id)
+      items.set(id, { id, group, node })
+    }
+  return items
+}
+
+/** @param namespace the namespace of the map, which is empty for the cluster and null for an object */
+export function toGraph(
+  map: ResourceMap,
+  options: MapOptions,
+  namespace: string | null,
+): readonly GraphGroup[] {
+  const toggled = new Set([...options.expanded, ...options.collapsed])
+  const hasFrames = namespace !== null
+  return map.groups
+    .filter(group => hasFrames || group.nodes.length > 0)
+    .map(group => {
+      const failing = new Set(
+        group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
+      )
+      const stacks = group.nodes.flatMap(({ id, type, stack, card }) =>
+        (type === 'stack' || card?.isExpanded) && toggled.has(id)
+          ? [`-${id}`]
+          : stack !== null && toggled.has(stack)
+            ? [stack]
+            : [],
+      )
+      return {
+        id: itemId(group),
+        header: hasFrames ? headerOf(group, map, group.namespace !== namespace) : null,
+        isExpanded: group.isExpanded,
+        // The group is laid out again when the user expands or collapses one of its cards or stacks.
+        layoutKey: [...new Set(stacks)].sort().join(),
+        nodes: group.nodes.map(node => nodeOf(group, node, map)),
+        edges: drawnEdges(group).map(({ from, to, type, label }) => ({
+          from: itemId(group, from),
+          to: itemId(group, to),
+          label,
+          isDashed: type !== 'owns',
+          isFailing: type === 'blockedBy' || (failing.has(from) && failing.has(to)),
+        })),
+      }
+    })
+}
+
+/** More routes than this to one Gateway, class or certificate would form a tall strip. */
+const maxEdgesToHub = 3
+
+/** Omits the edges to a shared object that would tie unrelated cards together. The details list all edges. */
+function drawnEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
+  if (!nodes.some(({ card }) => card)) return edges
+  const byId = new Map(nodes.map(node => [node.id, node]))
+  const isExpanded = ({ from }: MapEdge): boolean | undefined => byId.get(from)?.card?.isExpanded
+  return [...Map.groupBy(edges, ({ to }) => to)].flatMap(([to, incoming]) => {
+    if (byId.get(to)?.cause) return incoming
+    if (incoming.some(isExpanded)) return incoming.filter(edge => isExpanded(edge) !== false)
+    const isHub =
+      incoming.length > maxEdgesToHub &&
+      incoming.every(({ label }) => /^(attached to|uses class|uses TLS Secret)$/.test(label))
+    return isHub ? [] : incoming
+  })
+}
+
+/** Where a group comes from, such as `Helm release`. */
+export function groupSource({ application }: MapGroup): string {
+  return application?.source === 'Labels' ? 'Application' : (application?.source ?? '')
+}
+
+function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): GraphHeader {
+  const { title, namespace, count, omitted } = group
+  const objects = counted(count, 'object')
+  return {
+    title,
+    caption: joined(
+      showsNamespace && !title.split(/[ (),]/).includes(namespace) ? namespace : '',
+      groupSource(group),
+    ),
+    status: stateStatus(group.state, map),
+    summary: omitted > 0 ? `${objects}, ${omitted.toLocaleString('en')} not shown` : objects,
+  }
+}
+
+function nodeOf(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
+  const status = nodeStatus(node, map)
+  return {
+    id: itemId(group, node.id),
+    icon: iconOf(node.kind),
+    caption: joined(node.kind, status.text === '' ? '' : node.detail),
+    title: node.title,
+    status: status.text === '' ? { text: node.detail, meaning: null } : status,
+    below: secondMark(node, map),
+    shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
+    isHighlighted: node.isMatch || node.isSubject,
+    summary: node.card && cardSummary(node.card),
+    isExpanded: node.card && isExpandable(node.card) ? node.card.isExpanded : undefined,
+  }
+}
+
+/** The mark would add nothing if it repeated the node's own state. */
+function secondMark({ below, cause, health }: MapNode, map: ResourceMap): GraphNode['below'] {
+  if (below !== null && below !== 'healthy' && below !== health.state) {
+    const { text, meaning } = stateStatus(below, map)
+    return { text: `${text} downstream`, meaning, label: 'downstream' }
+  }
+  if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
+  return { ...stateStatus(cause.state, map), text: cause.title, label: 'problem' }
+}
+
+export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
+  return isExpanded || folded > 0
+}
+
+/** Omits a count of zero, because Pods or Services may be unreadable. */
+function cardSummary({ pods, services }: WorkloadCard): string {
+  const [first, second] = services
+  const service = second === undefined ? `Service ${first?.name}` : counted(services.length, 'Service')
+  return joined(pods === 0 ? '' : counted(pods, 'Pod'), first === undefined ? '' : service)
+}
+
+const joined = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')

@@ -1,0 +1,48 @@
+import { useState } from 'react'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { MapOptions, MapScope, ResourceMap } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+export type MapFilter = Omit<MapOptions, 'expanded' | 'collapsed'>
+
+/** The limit of the `expanded` and `collapsed` options. */
+const maxIds = 500
+
+interface MapState {
+  readonly map: ResourceMap | null
+  readonly error: AppErrorBody | null
+  /** The options that `map` was computed for. */
+  readonly options: MapOptions
+  /** Identifies the scope and filter of `map`. */
+  readonly key: string
+  readonly setExpanded: (id: string, isExpanded: boolean) => void
+}
+
+const noChoices: ReadonlyMap<string, boolean> = new Map()
+
+/** A live map, and the groups and stacks that are expanded in it. A new filter restores the defaults. */
+export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
+  const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
+    JSON.stringify([scope, groupBy, find, problemsOnly, group])
+  const wantedKey = keyOf(filter)
+  const [state, setState] = useState({ key: wantedKey, choices: noChoices })
+  if (state.key !== wantedKey) setState({ key: wantedKey, choices: noChoices })
+  const { choices } = state
+  const idsOf = (isExpanded: boolean) =>
+    [...choices.keys()].filter(id => choices.get(id) === isExpanded).slice(-maxIds)
+  const wanted = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
+  const {
+    value: map,
+    error,
+    params,
+  } = useStream('graph.map', { context, scope, options: wanted }, { updateWith: 'options' })
+  const options = params?.options ?? wanted
+  const key = keyOf(options)
+  const setExpanded = (id: string, isExpanded: boolean) =>
+    setState(last => ({
+      ...last,
+      choices: new Map([...last.choices].filter(([other]) => other !== id)).set(id, isExpanded),
+    }))
+  return { map, error, options, key, setExpanded }
+}

@@ -1,0 +1,73 @@
+import type { ReactNode } from 'react'
+import { Age, Banner, useLater } from '#renderer/components/ui/index.ts'
+import { useIsDisconnected } from '#renderer/platform/live/index.ts'
+import { isNotInDump } from '#shared/errors/index.ts'
+import type { ObjectEvents } from '#shared/ipc/index.ts'
+import styles from './Object.module.css'
+import { useSubject } from './subject.ts'
+import { EntryTable } from './timeline/EntryTable.tsx'
+import { entryOfEvent } from './timeline/entries.ts'
+import { useEvents } from './timeline/useEvents.ts'
+
+/** Events about the object, the latest first. */
+export function EventList({ limit }: { readonly limit: number }) {
+  const { value, error, hasUid } = useEvents()
+  const isPatient = useLater(200)
+  if (!hasUid) return <NoUid />
+  if (value === null) {
+    if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
+    return isPatient ? <p className={styles.hint}>Loading events…</p> : null
+  }
+  const { events, omitted } = value
+  const hidden = events.length - limit + omitted
+  if (events.length === 0) return <NoEvents events={value} />
+  return (
+    <>
+      <EventsNote events={value} />
+      <EntryTable entries={events.slice(0, limit).map(entryOfEvent)} caption="Events, newest first" />
+      {hidden > 0 && (
+        <p className={styles.hint}>{`${hidden.toLocaleString()} older events are not shown.`}</p>
+      )}
+    </>
+  )
+}
+
+export function NoUid(): ReactNode {
+  return <p className={styles.hint}>Cannot look up events, because this object has no UID.</p>
+}
+
+/** What must be said of events that are shown: that they may be old. */
+export function EventsNote({ events: { source } }: { readonly events: ObjectEvents }) {
+  const isDisconnected = useIsDisconnected(useSubject().context)
+  if (source.state !== 'stale' || isDisconnected) return null
+  return (
+    <Banner meaning="warning">
+      Events were last updated <Age since={source.since} /> ago. {source.error?.message}
+    </Banner>
+  )
+}
+
+/** Why there are no events. */
+export function NoEvents({ events: { source } }: { readonly events: ObjectEvents }) {
+  switch (source.state) {
+    case 'loading':
+      return <p className={styles.hint}>Loading events…</p>
+    case 'unreadable':
+      return (
+        <Banner meaning="unknown">
+          {isNotInDump(source.error) ? (
+            'The snapshot contains no events.'
+          ) : (
+            <>
+              <strong>Could not list events.</strong> {source.error?.message}
+            </>
+          )}
+        </Banner>
+      )
+    case 'notServed':
+      return <p className={styles.hint}>This cluster does not serve events.</p>
+    case 'live':
+    case 'stale':
+      return <p className={styles.hint}>No events. By default, Kubernetes keeps events for one hour.</p>
+  }
+}

@@ -1,0 +1,207 @@
+import { KeyRound } from 'lucide-react'
+import { copyLink } from '#renderer/components/panels/copyLink.ts'
+import { editObject } from '#renderer/components/panels/review.ts'
+import { Age, Button, Chip, copyText, Icon, Menu } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
+import {
+  applicationGroupId,
+  applicationOf,
+  healthLabel,
+  healthMeaning,
+  healthOf,
+  mainOwner,
+} from '#shared/kinds/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { OperationButtons } from '../OperationButtons.tsx'
+import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { usePermissions } from '../permissions.ts'
+import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
+import styles from './Object.module.css'
+import { ObjectLink } from './ObjectLink.tsx'
+import { useSubject } from './subject.ts'
+
+/** What object this is, how it is doing, and what it belongs to. */
+export function ObjectHeader({ state }: { readonly state: ObjectState }) {
+  const { context, ref, object } = useSubject()
+  const entry = useContextEntry(context)
+  const health = healthOf(object)
+  const created = Date.parse(String(object.metadata.creationTimestamp))
+  return (
+    <header className={styles.header} data-context-colour={entry?.colour ?? 0}>
+      <p className={styles.where}>
+        <a
+          href={addressOf.list(
+            context,
+            ref.resource,
+            ref.namespace === '' ? {} : { namespaces: [ref.namespace] },
+          )}
+        >
+          {visibleText(object.kind)}
+        </a>
+        {ref.namespace !== '' && (
+          <>
+            <span aria-hidden="true">·</span>
+            <ObjectLink kind={{ group: '', kind: 'Namespace' }} namespace="" name={ref.namespace} />
+          </>
+        )}
+        <Owner />
+        <ApplicationLink />
+      </p>
+      <div className={styles.titleLine}>
+        <h1 className={styles.title}>{visibleText(ref.name)}</h1>
+        {healthLabel(health) !== '' && (
+          <Chip meaning={healthMeaning(health.state) ?? undefined}>{healthLabel(health)}</Chip>
+        )}
+        <PhaseChip phase={state.status} />
+        {!Number.isNaN(created) && (
+          <span className="hint-text">
+            <Age since={created} /> old
+          </span>
+        )}
+        <span className="spacer" />
+        <div className="wrapping-row">
+          <Actions />
+          <AccessButton />
+          <CopyMenu />
+        </div>
+      </div>
+    </header>
+  )
+}
+
+function Owner() {
+  const { object } = useSubject()
+  const owner = mainOwner(object)
+  if (owner === null) return null
+  return (
+    <span className={styles.owner}>
+      <span aria-hidden="true">·</span> owned by{' '}
+      <ObjectLink kind={owner.kind} namespace={object.metadata.namespace ?? ''} name={owner.name}>
+        {visibleText(`${owner.kind.kind}/${owner.name}`)}
+      </ObjectLink>
+    </span>
+  )
+}
+
+function ApplicationLink() {
+  const { context, ref, object } = useSubject()
+  const application = applicationOf(object)
+  // An owned object is in the group of its owner, which its own labels may not name.
+  if (application === null || mainOwner(object) !== null) return null
+  // Argo CD and Flux deploy to any namespace.
+  const isLocal = application.source === 'Labels' || application.source === 'Helm release'
+  return (
+    <>
+      <span aria-hidden="true">·</span>
+      <a href={addressOf.map(context, isLocal ? ref.namespace : '', applicationGroupId(application))}>
+        {`Show ${application.name} in map`}
+      </a>
+    </>
+  )
+}
+
+function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
+  if (phase.phase === 'live') return phase.isPolling ? <Chip meaning="warning">polling</Chip> : null
+  if (phase.phase === 'loading') return <Chip>loading…</Chip>
+  if (phase.phase === 'deleted') return <Chip meaning="bad">deleted</Chip>
+  if (phase.phase === 'stale') return <Chip meaning="warning">not live</Chip>
+  return <Chip meaning="bad">failed to load</Chip>
+}
+
+/** What leads into the running containers: the usual on a button, the others in a menu. */
+function StreamActions({ actions }: { readonly actions: readonly StreamAction[] }) {
+  // The object has its logs on a tab; in the dock they stay while one goes elsewhere.
+  const logs = actions.find(({ id }) => id === 'logs')
+  const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
+  const menu = [
+    ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in dock', run: logs.run }]),
+    ...others,
+  ]
+  return (
+    <>
+      {first !== undefined && (
+        <Button keys={first.keys} isDisabled={first.isDisabled} onPress={first.run}>
+          {first.label}
+        </Button>
+      )}
+      {menu.length > 0 && (
+        <Menu
+          label="Containers"
+          trigger={
+            <Button label="Container actions">
+              <Icon name={first === undefined ? 'lines' : 'terminal'} />
+              <Icon name="chevronDown" />
+            </Button>
+          }
+          entries={menu}
+        />
+      )}
+    </>
+  )
+}
+
+/** The actions that apply to the object's state and that the user has permission for. */
+function Actions() {
+  const { context, ref, object, discovery } = useSubject()
+  const entry = useContextEntry(context)
+  const inapplicable = inapplicableTo(object)
+  const streams = offeredActions(streamActions(context, ref, entry), entry).filter(
+    ({ id }) => !inapplicable.has(id),
+  )
+  const operations = operationActions(
+    context,
+    [ref],
+    kindOf(discovery?.resources, ref.resource),
+    entry,
+    inapplicable,
+  )
+  const isSnapshot = entry?.origin === 'snapshot'
+  const edit = { id: 'edit' } as const
+  const { allows } = usePermissions(context, isSnapshot ? null : ref, [edit, ...streams, ...operations])
+  return (
+    <>
+      <StreamActions actions={streams.filter(allows)} />
+      {!isSnapshot && allows(edit) && (
+        <Button keys="e" onPress={() => editObject(context, ref)}>
+          Edit
+        </Button>
+      )}
+      <OperationButtons actions={operations.filter(allows)} most={2} />
+    </>
+  )
+}
+
+function AccessButton() {
+  const { context, ref, object } = useSubject()
+  return (
+    <Button label="Who can access" onPress={() => navigate(addressOf.whoCan(context, ref))}>
+      <KeyRound size={14} aria-hidden="true" />
+      {object.kind === 'Secret' && ' Who can access'}
+    </Button>
+  )
+}
+
+function CopyMenu() {
+  const { context, ref, object } = useSubject()
+  const apiVersion = String(object.apiVersion)
+  const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
+  const scope = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
+  const command = `kubectl get ${ref.resource.resource}${group} ${ref.name}${scope} -o yaml`
+  return (
+    <Menu
+      label="Copy"
+      trigger={
+        <Button>
+          <Icon name="copy" /> Copy
+        </Button>
+      }
+      entries={[
+        { id: 'name', label: 'Name', run: () => void copyText(ref.name, 'the name') },
+        { id: 'address', label: 'Link', run: () => copyLink(addressOf.object(context, ref)) },
+        { id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') },
+      ]}
+    />
+  )
+}

@@ -1,0 +1,92 @@
+import { ClockSkewNotice } from '#renderer/components/table/index.ts'
+import { Age, Banner, Button, EmptyState, useLater } from '#renderer/components/ui/index.ts'
+import { useIsDisconnected } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ObjectState } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { DeletionNotice } from './DeletionNotice.tsx'
+import { useSubject } from './subject.ts'
+
+/** What must be known before anything on the page is believed. */
+export function ObjectNotices({ state }: { readonly state: ObjectState }) {
+  const { context, object } = useSubject()
+  return (
+    <>
+      <ClockSkewNotice context={context} />
+      <PhaseNotice state={state} />
+      <DeletionNotice object={object} isGone={state.status.phase === 'deleted'} />
+    </>
+  )
+}
+
+function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
+  const isDisconnected = useIsDisconnected(useSubject().context)
+  if (status.phase === 'deleted')
+    return (
+      <Banner meaning="bad">
+        <strong>Deleted</strong> <Age since={status.at} /> ago. Showing the last known version. This page
+        updates if the object is recreated.
+      </Banner>
+    )
+  if (status.phase === 'stale' && !isDisconnected)
+    return (
+      <Banner meaning="warning">
+        <strong>Not live</strong> for <Age since={status.since} />. {status.reason.message}
+      </Banner>
+    )
+  if (status.phase === 'failed')
+    return (
+      <Banner meaning="bad">
+        <strong>Could not refresh.</strong> {status.error.message} Showing the last known version.
+      </Banner>
+    )
+  return null
+}
+
+interface NoObjectProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+  readonly state: ObjectState | null
+  readonly error: AppErrorBody | null
+}
+
+/** The page while there is nothing to show: being read, denied, not there. */
+export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
+  const isPatient = useLater(200)
+  const { resource, namespace, name } = objectRef
+  const failure = error ?? (state?.status.phase === 'failed' ? state.status.error : null)
+  const list = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
+  const toList = <Button onPress={() => navigate(list)}>{`All ${resource.resource}`}</Button>
+  if (failure === null)
+    return isPatient ? <EmptyState title={`Loading ${name}…`} detail={whereOf(objectRef)} /> : null
+  const title = {
+    denied: `No permission to get ${name}`,
+    gone: `${name} not found`,
+    notOpen: 'The context is not open',
+  }[failure.kind as string]
+  return (
+    <EmptyState
+      meaning={failure.kind === 'gone' || failure.kind === 'notOpen' ? 'unknown' : 'bad'}
+      title={title ?? `Could not load ${name}`}
+      detail={failure.message}
+      causes={failure.causes}
+      actions={
+        failure.kind === 'invalid' ? undefined : (
+          <>
+            {failure.kind === 'denied' && (
+              <Button onPress={() => navigate(addressOf.forbidden(context, 'get', objectRef))}>
+                Check permissions
+              </Button>
+            )}
+            {toList}
+          </>
+        )
+      }
+    />
+  )
+}
+
+function whereOf({ resource, namespace }: ObjectRef): string {
+  return namespace === '' ? resource.resource : `${resource.resource} in namespace ${namespace}`
+}

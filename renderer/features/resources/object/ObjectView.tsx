@@ -1,0 +1,194 @@
+import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
+import { editObject } from '#renderer/components/panels/review.ts'
+import { EmptyState, Tabs, useLater } from '#renderer/components/ui/index.ts'
+import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { assertNever } from '#shared/errors/index.ts'
+import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
+import { type ContextId, type ObjectRef, type Resource, visibleText } from '#shared/kube/index.ts'
+import { offerListActions } from '../list/listActions.ts'
+import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
+import { EventsTab } from './EventsTab.tsx'
+import { FieldsTab } from './fields/FieldsTab.tsx'
+import styles from './Object.module.css'
+import { ObjectHeader } from './ObjectHeader.tsx'
+import { NoObject, ObjectNotices } from './ObjectNotices.tsx'
+import { SubjectProvider, useSubject } from './subject.ts'
+import { SummaryTab } from './summary/SummaryTab.tsx'
+import { type ObjectTab, tabOf, tabOfKey, tabsOf } from './tabs.ts'
+import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
+import { ViolationNotice } from './ViolationNotice.tsx'
+
+export interface ObjectViewProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+  /** As in the address; an unknown one shows the first. */
+  readonly tab: string
+  readonly violation: PodSecurityViolation | undefined
+  /** What admission does with the object; another part of the product shows it. */
+  readonly admission: ComponentType<AdmissionTabProps>
+  /** What the pods behind the object wrote; another part of the product too. */
+  readonly logs: ComponentType<LogsTabProps>
+}
+
+export interface LogsTabProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+}
+
+export interface AdmissionTabProps {
+  readonly context: ContextId
+  readonly objectRef: ObjectRef
+  readonly kind: string
+}
+
+// These tabs need large libraries, so they are loaded on demand.
+const MapTab = lazy(async () => ({ default: (await import('./tree/MapTab.tsx')).MapTab }))
+const YamlTab = lazy(async () => ({ default: (await import('./yaml/YamlTab.tsx')).YamlTab }))
+const HistoryTab: ComponentType<{ readonly state: ObjectState }> = lazy(async () => ({
+  default: (await import('./history/HistoryTab.tsx')).HistoryTab,
+}))
+
+/** One object, live. */
+export function ObjectView({
+  context,
+  objectRef,
+  tab: tabName,
+  violation,
+  admission,
+  logs,
+}: ObjectViewProps) {
+  const tab = tabOf(tabName, objectRef.resource)
+  const { value, error } = useStream('objects.watch', { context, ref: objectRef })
+  const discovery = useDiscovery(context)
+  const select = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
+  const entry = useContextEntry(context)
+  const actions = streamActions(context, objectRef, entry)
+  const kind = kindOf(discovery?.resources, objectRef.resource)
+  const object = value?.object ?? null
+  const inapplicable = object === null ? new Set<never>() : inapplicableTo(object)
+  const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
+  const edit = {
+    ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const },
+    run: () => editObject(context, objectRef),
+  }
+  useObjectKeys(objectRef.resource, select, [edit, ...actions, ...operations])
+  useOfferedActions([
+    edit,
+    ...offeredActions(actions, entry),
+    ...operations.map(each => ({ ...each, title: `${each.label} ${objectRef.name}` })),
+  ])
+  if (value === null || object === null)
+    return <NoObject context={context} objectRef={objectRef} state={value} error={error} />
+  return (
+    <SubjectProvider value={{ context, ref: objectRef, object, discovery }}>
+      <div className={styles.page}>
+        <ObjectHeader state={value} />
+        <ObjectNotices state={value} />
+        {violation !== undefined && object.kind === 'Namespace' && <ViolationNotice violation={violation} />}
+        <Tabs
+          label={`Tabs for ${object.kind} ${objectRef.name}`}
+          items={tabsOf(objectRef.resource)}
+          selected={tab}
+          onSelect={select}
+        >
+          <Suspense fallback={<Opening />}>
+            <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
+          </Suspense>
+        </Tabs>
+      </div>
+    </SubjectProvider>
+  )
+}
+
+function SummaryWithMap() {
+  return (
+    <ObjectMapContext value={useObjectMapStream()}>
+      <SummaryTab />
+    </ObjectMapContext>
+  )
+}
+
+function Opening() {
+  return useLater(200) ? <EmptyState title="Loading…" /> : null
+}
+
+interface TabContentProps {
+  readonly tab: ObjectTab
+  readonly state: ObjectState
+  readonly Admission: ComponentType<AdmissionTabProps>
+  readonly Logs: ComponentType<LogsTabProps>
+}
+
+function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
+  const { context, ref, object } = useSubject()
+  switch (tab) {
+    case 'summary':
+      return <SummaryWithMap />
+    case 'yaml':
+      return <YamlTab />
+    case 'tree':
+      return <MapTab />
+    case 'admission':
+      return <Admission context={context} objectRef={ref} kind={object.kind} />
+    case 'history':
+      return <HistoryTab state={state} />
+    case 'fields':
+      return <FieldsTab object={object} />
+    case 'events':
+      return <EventsTab state={state} />
+    case 'logs':
+      return <Logs context={context} objectRef={ref} />
+    default:
+      return assertNever(tab)
+  }
+}
+
+/** Numbers and letters go to tabs wherever one does not type; others lead into its containers. */
+function useObjectKeys(
+  resource: Resource,
+  select: (tab: string) => void,
+  actions: readonly Pick<StreamAction, 'action' | 'keys' | 'run'>[],
+): void {
+  const isActive = useIsViewActive()
+  useEffect(() => {
+    if (!isActive) return
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.defaultPrevented || isTyping(event)) return
+      const command = commandOf(event)
+      const tab = tabOfKey(command, resource)
+      const action = actions.find(({ action, keys }) => (action ?? keys) === command)
+      if (tab === null && action === undefined) return
+      event.preventDefault()
+      if (tab !== null) select(tab)
+      else action?.run()
+    }
+    document.addEventListener('keydown', onKeyDown)
+    return () => document.removeEventListener('keydown', onKeyDown)
+  })
+}
+
+/** Offers the palette what leads into the containers, while the object is in front. */
+function useOfferedActions(actions: readonly Pick<StreamAction, 'title' | 'aliases' | 'run'>[]): void {
+  const isActive = useIsViewActive()
+  const latest = useRef(actions)
+  latest.current = actions
+  useEffect(() => {
+    if (!isActive) return
+    return offerListActions(() =>
+      latest.current.map(({ title, aliases, run }) => ({ title: visibleText(title), aliases, run })),
+    )
+  }, [isActive])
+}
+
+/** What keeps the keys that are pressed in it; the dock has keys of its own. */
+const keepers = 'input, textarea, select, [role="dialog"], [role="menu"], [role="listbox"], [data-dock]'
+
+/** The YAML view can be written in by its nature, but takes no text. */
+function isTyping({ target }: KeyboardEvent): boolean {
+  if (!(target instanceof HTMLElement)) return false
+  if (target.closest(keepers) !== null) return true
+  return target.isContentEditable && target.closest('[data-reads-only]') === null
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react'
+import { Banner, Section } from '#renderer/components/ui/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { backendOf } from '#shared/admission/inventory/backendHealth.ts'
+import { commonName } from '#shared/admission/model/certificates.ts'
+import { kinds } from '#shared/kinds/index.ts'
+import { type Fields, textAt } from '#shared/kube/index.ts'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import { FactList } from './FactView.tsx'
+import { chip, code, fact, optionalLink, text } from './fact.ts'
+
+interface BackendSectionProps {
+  readonly title: string
+  /** A webhook's `clientConfig`, or the spec of an APIService. */
+  readonly client: Fields
+}
+
+/** The address, endpoints and CA certificate of a server that the API server calls. */
+export function BackendSection({ title, client }: BackendSectionProps): ReactNode {
+  const { context, object } = useSubject()
+  const { service, url } = client
+  const backend = backendOf(object, client)
+  const { value, error } = useStream('admission.backend', { context, backend })
+  if (value === null)
+    return (
+      <Section title={title}>
+        <p className={styles.hint}>{error?.message ?? 'Checking…'}</p>
+      </Section>
+    )
+  const { address, endpoint, certificate, certificates, problems } = value
+  const facts = [
+    ...fact('Address', address === '' ? null : code(address)),
+    ...fact('Service', optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))),
+    ...fact(
+      'Endpoints',
+      textAt(url) === '' ? chip(endpoint.label, endpoint.meaning) : chip('Not checked for a URL', 'unknown'),
+    ),
+    ...fact(
+      'CA certificate',
+      chip(certificate.label, certificate.meaning),
+      ...certificates
+        .slice(0, 3)
+        .map(each =>
+          text(
+            `${commonName(each.subject)}, valid until ${new Date(each.notAfter).toISOString().slice(0, 10)}`,
+          ),
+        ),
+    ),
+  ]
+  return (
+    <Section title={title}>
+      {problems.map(({ title, detail, ...finding }) => (
+        <Banner key={title} meaning={meaningOfFinding(finding)}>{`${title}. ${detail}`}</Banner>
+      ))}
+      <div className={styles.facts}>
+        <FactList facts={facts} />
+      </div>
+    </Section>
+  )
+}

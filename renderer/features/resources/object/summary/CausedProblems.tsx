@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react'
+import { CauseNotice, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { addressOf } from '#renderer/routing/index.ts'
+import { affectsNamespace, type ClusterProblem } from '#shared/ipc/index.ts'
+import { counted } from '#shared/text/index.ts'
+import { useSubject } from '../subject.ts'
+
+const maxProblems = 5
+
+/** The problems that this object causes for others. A Namespace shows all problems in it. */
+export function CausedProblems({ shownId }: { readonly shownId: string | undefined }): ReactNode {
+  const { context, ref, object } = useSubject()
+  const ownKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
+  const isNamespace = ref.resource.group === '' && ref.resource.resource === 'namespaces'
+  const isRelevant = (problem: ClusterProblem): boolean =>
+    problem.id !== shownId &&
+    (isNamespace
+      ? affectsNamespace(problem, ref.name)
+      : problem.chain.some(each => objectKey(each) === ownKey) &&
+        problem.affected.some(each => objectKey(each) !== ownKey))
+  // Problems of the whole cluster follow the object's own.
+  const problems = (useProblems(context)?.problems ?? [])
+    .filter(isRelevant)
+    .sort((a, b) => Number(!a.namespaces) - Number(!b.namespaces))
+  return (
+    <>
+      {problems.slice(0, maxProblems).map(problem => (
+        <CauseNotice key={problem.id} context={context} cause={problem} affected={problem.affected} />
+      ))}
+      {problems.length > maxProblems && (
+        <a
+          href={addressOf.overview(context)}
+        >{`${counted(problems.length - maxProblems, 'more problem')} on Overview`}</a>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
+import { Age, Chip, Section } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import type { Condition } from './conditions.ts'
+
+export function ConditionList({ conditions }: { readonly conditions: readonly Condition[] }) {
+  const { context, ref } = useSubject()
+  if (conditions.length === 0) return null
+  return (
+    <Section title="Conditions">
+      <ol className={styles.timeline}>
+        {conditions.map((condition, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a type can occur more than once
+          <li key={index} className={styles.moment}>
+            <span className={styles.when}>
+              {condition.since === null ? 'unknown' : <Age since={condition.since} />}
+            </span>
+            <span
+              className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`}
+              aria-hidden="true"
+            />
+            <div className={styles.what}>
+              <span className={styles.whatHead}>
+                <Chip meaning={condition.meaning ?? undefined}>
+                  {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
+                </Chip>
+                {condition.reason !== '' && condition.reason !== condition.type && (
+                  <span className={styles.mono}>{visibleText(condition.reason)}</span>
+                )}
+                {condition.part !== '' && <span className="hint-text">{condition.part}</span>}
+              </span>
+              {condition.message !== '' && (
+                <span className={styles.message}>
+                  <LinkedMessage context={context} namespace={ref.namespace} text={condition.message} />
+                </span>
+              )}
+            </div>
+          </li>
+        ))}
+      </ol>
+    </Section>
+  )
+}

@@ -1,0 +1,118 @@
+import { type ReactNode, useState } from 'react'
+import { Age, Button, Chip, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from '../Object.module.css'
+import { ObjectLink } from '../ObjectLink.tsx'
+import { useSubject } from '../subject.ts'
+import type { Fact, FactPart, FactTable } from './fact.ts'
+
+export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
+  return (
+    <DefinitionList
+      items={facts.map(({ term, parts }) => ({ term, description: <Parts parts={parts} /> }))}
+    />
+  )
+}
+
+interface FactTableProps {
+  readonly table: FactTable
+  /** Behind the title. */
+  readonly actions?: ReactNode
+}
+
+export function FactTableView({ table, actions }: FactTableProps) {
+  if (table.rows.length === 0) return null
+  return (
+    <Section title={table.title} aside={table.rows.length} actions={actions}>
+      <FactGrid table={table} />
+    </Section>
+  )
+}
+
+const rowsPerPage = 50
+
+/** A table without a heading. Columns that are empty in every row are left out. */
+export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
+  const [limit, setLimit] = useState(rowsPerPage)
+  const columns = [...table.columns.entries()].filter(([index]) => table.rows.some(row => row[index]?.length))
+  const hidden = table.rows.length - limit
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a scrollable group, not a fieldset
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
+    <div className={styles.tablePlace} role="group" aria-label={table.title} tabIndex={0}>
+      <table className={styles.table}>
+        <caption className="visually-hidden">{table.title}</caption>
+        <thead>
+          <tr>
+            {columns.map(([index, name]) => (
+              <th key={index} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {table.rows.slice(0, limit).map((row, rowIndex) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity
+            <tr key={rowIndex}>
+              {columns.map(([index, name]) => (
+                <td key={index} className={lookOf(name)}>
+                  <Parts parts={row[index] ?? []} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {hidden > 0 && (
+        <Button look="quiet" onPress={() => setLimit(limit * 4)}>
+          {`Show more (${hidden.toLocaleString()} hidden)`}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Names stay whole; what is longest gives way, so that no column is cut off where it is narrow. */
+function lookOf(column: string): string {
+  if (column === 'Name') return styles.whole ?? ''
+  return column === 'Image' ? (styles.breaking ?? '') : ''
+}
+
+function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
+  return (
+    <span className={styles.parts}>
+      {parts.map((part, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity beyond their place
+        <Part key={index} part={part} />
+      ))}
+    </span>
+  )
+}
+
+function Part({ part }: { readonly part: FactPart }) {
+  switch (part.type) {
+    case 'text':
+      return <span>{visibleText(part.text)}</span>
+    case 'code':
+      return <span className={styles.mono}>{visibleText(part.text)}</span>
+    case 'chip':
+      return <Chip meaning={part.meaning ?? undefined}>{part.text}</Chip>
+    case 'time':
+      return (
+        <span>
+          <Age since={part.at} /> ago
+        </span>
+      )
+    case 'link':
+      return <ObjectLink kind={part.kind} namespace={part.namespace} name={part.name} />
+    case 'view':
+      return <ViewLink text={part.text} address={part.address} />
+    default:
+      return null
+  }
+}
+
+function ViewLink({ text, address }: Omit<Extract<FactPart, { type: 'view' }>, 'type'>): ReactNode {
+  return <a href={address(useSubject().context)}>{text}</a>
+}

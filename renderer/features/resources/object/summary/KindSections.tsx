@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react'
+import { kindOf } from '#shared/kinds/index.ts'
+import { fieldsOf, isSet } from '#shared/kube/index.ts'
+import { useSubject } from '../subject.ts'
+import { BackendSection } from './BackendSection.tsx'
+import { DefinitionSections } from './definition/DefinitionSections.tsx'
+import { NamespaceSections } from './NamespaceSections.tsx'
+import { WebhookHealth } from './WebhookHealth.tsx'
+import { configuresWebhooks } from './webhookHealth.ts'
+
+/** The parts of a summary that are interactive or need data from other objects. */
+export function KindSections(): ReactNode {
+  const { object } = useSubject()
+  const { group, kind } = kindOf(object)
+  switch (`${group}/${kind}`) {
+    case '/Namespace':
+      return <NamespaceSections />
+    case 'apiextensions.k8s.io/CustomResourceDefinition':
+      return <DefinitionSections />
+    case 'apiregistration.k8s.io/APIService':
+      return (
+        isSet(object, 'spec', 'service') && (
+          <BackendSection title="Aggregated API server" client={fieldsOf(object.spec)} />
+        )
+      )
+    default:
+      return configuresWebhooks(object) && <WebhookHealth />
+  }
+}

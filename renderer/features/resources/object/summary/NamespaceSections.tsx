@@ -1,0 +1,99 @@
+import { type ReactNode, Suspense, use } from 'react'
+import { Section } from '#renderer/components/ui/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { ObjectRef, Resource } from '#shared/kube/index.ts'
+import { AdmissionSlot } from '../../admissionSlot.ts'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import { FactGrid, FactList } from './FactView.tsx'
+import type { Facts } from './fact.ts'
+import { limitRangeFacts, quotaFacts } from './namespace.ts'
+import { networkPolicyFacts } from './networkPolicy.ts'
+import { useObjectList } from './useObjectList.ts'
+
+/** Each object that is shown in detail has its own watch. */
+const maxObjects = 8
+
+interface KindSectionProps {
+  readonly title: string
+  readonly resource: Resource
+  readonly empty: string
+  readonly summarize: typeof quotaFacts
+}
+
+const sections: readonly KindSectionProps[] = [
+  {
+    title: 'ResourceQuotas',
+    resource: { group: '', version: 'v1', resource: 'resourcequotas' },
+    empty: 'None',
+    summarize: quotaFacts,
+  },
+  {
+    title: 'LimitRanges',
+    resource: { group: '', version: 'v1', resource: 'limitranges' },
+    empty: 'None',
+    summarize: limitRangeFacts,
+  },
+  {
+    title: 'NetworkPolicies',
+    resource: { group: 'networking.k8s.io', version: 'v1', resource: 'networkpolicies' },
+    empty: 'None. No NetworkPolicy restricts the Pods in this namespace.',
+    summarize: (policy): Facts => ({ ...networkPolicyFacts(policy), tables: [] }),
+  },
+]
+
+/** What limits the workloads in a namespace. */
+export function NamespaceSections(): ReactNode {
+  const { context, object } = useSubject()
+  const { Coverage } = use(AdmissionSlot)
+  return (
+    <>
+      <Suspense>
+        <Coverage context={context} object={object} />
+      </Suspense>
+      {sections.map(section => (
+        <KindSection key={section.title} {...section} />
+      ))}
+    </>
+  )
+}
+
+function KindSection({ title, resource, empty, summarize }: KindSectionProps): ReactNode {
+  const { context, ref } = useSubject()
+  const { rows, total, gap } = useObjectList(resource, ref.name)
+  const all = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
+  return (
+    <Section
+      title={title}
+      aside={total > 0 ? total : undefined}
+      actions={total > maxObjects ? all : undefined}
+    >
+      {(gap !== null || total === 0) && <p className={styles.hint}>{gap ?? empty}</p>}
+      {rows.slice(0, maxObjects).map(({ key, namespace, name }) => (
+        <ObjectSummary key={key} target={{ resource, namespace, name }} summarize={summarize} />
+      ))}
+    </Section>
+  )
+}
+
+function ObjectSummary({
+  target,
+  summarize,
+}: { readonly target: ObjectRef } & Pick<KindSectionProps, 'summarize'>): ReactNode {
+  const { context } = useSubject()
+  const { value } = useStream('objects.watch', { context, ref: target })
+  const summary = value?.object ? summarize(value.object) : null
+  return (
+    <div className={styles.what}>
+      <a className={styles.mono} href={addressOf.object(context, target)}>
+        {target.name}
+      </a>
+      {value?.status.phase === 'failed' && <p className={styles.hint}>{value.status.error.message}</p>}
+      {summary !== null && summary.facts.length > 0 && <FactList facts={summary.facts} />}
+      {summary?.tables.map(table => (
+        <FactGrid key={table.title} table={{ ...table, title: `${table.title}: ${target.name}` }} />
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,76 @@
+import { type ReactNode, use } from 'react'
+import { Banner, Chip, Section, useLater } from '#renderer/components/ui/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { Coverage, MapNode } from '#shared/ipc/index.ts'
+import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
+import { relationsOf } from '../../map/relations.ts'
+import { nodeStatus } from '../../map/status.ts'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
+
+/** Per relation. The Map tab shows all objects. */
+const maxLines = 8
+
+/** The objects that are one edge away from this one. */
+export function RelatedList(): ReactNode {
+  const { context, ref } = useSubject()
+  const map = useObjectMap()
+  const { error } = use(ObjectMapContext)
+  const isSlow = useLater(200)
+  if (error !== null)
+    return <Banner meaning="unknown">{`Could not load related objects: ${error.message}`}</Banner>
+  const group = map?.groups[0]
+  const subject = group?.nodes.find(node => node.isSubject)
+  const relations = group && subject ? relationsOf(group, subject) : []
+  if (map === null || (!map.complete && relations.length === 0))
+    return isSlow ? <p className={styles.hint}>Loading related objects…</p> : null
+  if (relations.length === 0 && map.unreadable.length === 0) return null
+  return (
+    <Section title="Related" actions={<a href={addressOf.object(context, ref, 'tree')}>Map</a>}>
+      <ul className={styles.related}>
+        {relations.map(([relation, nodes]) => (
+          <li key={relation}>
+            <span className={styles.relationName}>{relation}</span>
+            <ul>
+              {nodes.slice(0, maxLines).map(node => (
+                <li key={node.id} className={styles.relatedLine}>
+                  <RelatedLink node={node} coverage={map} />
+                </li>
+              ))}
+              {nodes.length > maxLines && (
+                <li className={styles.hint}>{`${(nodes.length - maxLines).toLocaleString()} more`}</li>
+              )}
+            </ul>
+          </li>
+        ))}
+      </ul>
+      <UnreadableKinds unreadable={map.unreadable} />
+    </Section>
+  )
+}
+
+function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly coverage: Coverage }): ReactNode {
+  const { context, ref } = useSubject()
+  const target = node.object?.ref
+  const { text, meaning } = nodeStatus(node, coverage)
+  return (
+    <>
+      {node.type === 'stack' ? (
+        <a href={addressOf.object(context, ref, 'tree')}>{node.title}</a>
+      ) : (
+        <>
+          <span className="hint-text">{node.kind}</span>
+          {target ? (
+            <a className={styles.mono} href={addressOf.object(context, target)}>
+              {node.title}
+            </a>
+          ) : (
+            <span className={styles.mono}>{node.title}</span>
+          )}
+        </>
+      )}
+      {text !== '' && <Chip meaning={meaning ?? undefined}>{text}</Chip>}
+    </>
+  )
+}

@@ -1,0 +1,77 @@
+import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
+import { Section } from '#renderer/components/ui/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import { healthOf } from '#shared/kinds/index.ts'
+import { ObjectAdmission } from '../../ObjectAdmission.tsx'
+import { EventList } from '../EventList.tsx'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import { useObjectMap } from '../tree/useObjectMap.ts'
+import { CausedProblems } from './CausedProblems.tsx'
+import { ConditionList } from './ConditionList.tsx'
+import { conditionsOf } from './conditions.ts'
+import { DataSection } from './DataSection.tsx'
+import { dataOf } from './data.ts'
+import { FactList, FactTableView } from './FactView.tsx'
+import { KindSections } from './KindSections.tsx'
+import { LabelList } from './LabelList.tsx'
+import { RelatedList } from './RelatedList.tsx'
+import { factsOf } from './summaries.ts'
+import { TroubleList } from './TroubleList.tsx'
+import { troublesOf, withoutRepeats } from './trouble.ts'
+import { NodeHeartbeat } from './usage/NodeHeartbeat.tsx'
+import { NodeSections } from './usage/NodeSections.tsx'
+import { usageSubject } from './usage/subject.ts'
+import { UsageSection } from './usage/UsageSection.tsx'
+
+/** Events shown here; the tab has all. */
+const fewEvents = 6
+
+/** What matters of the object, on one page. */
+export function SummaryTab() {
+  const { context, ref, object } = useSubject()
+  const { facts, tables } = factsOf(object)
+  const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isSubject)?.cause ?? null
+  const data = dataOf(object)
+  const measured = usageSubject(object)
+  const conditions = conditionsOf(object)
+  const isFailing =
+    healthOf(object).state !== 'healthy' && conditions.some(({ meaning }) => meaning === 'bad')
+  return (
+    <div className={styles.scrolled}>
+      <div className={styles.summary}>
+        <div className={styles.main}>
+          {cause !== null && <CauseNotice context={context} cause={cause} />}
+          <CausedProblems shownId={cause?.id} />
+          <TroubleList troubles={withoutRepeats(troublesOf(object), cause)} />
+          {facts.length > 0 && (
+            <Section title={object.kind}>
+              <div className={styles.facts}>
+                <FactList facts={facts} />
+              </div>
+            </Section>
+          )}
+          {isFailing && <ConditionList conditions={conditions} />}
+          <ObjectAdmission context={context} objectRef={ref} />
+          <KindSections />
+          {measured !== null && <UsageSection subject={measured} />}
+          {measured?.type === 'node' && <NodeSections />}
+          {data !== null && <DataSection entries={data} />}
+          {tables.map(table => (
+            <FactTableView key={table.title} table={table} />
+          ))}
+          {!isFailing && <ConditionList conditions={conditions} />}
+          <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>
+            <EventList limit={fewEvents} />
+          </Section>
+        </div>
+        <div className={styles.side}>
+          {measured?.type === 'node' && <NodeHeartbeat />}
+          <RelatedList />
+          <LabelList title="Labels" values={object.metadata.labels} />
+          <LabelList title="Annotations" values={object.metadata.annotations} />
+        </div>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,60 @@
+import type { Meaning } from '#shared/ipc/index.ts'
+import { conditionMeaning, kindOf } from '#shared/kinds/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, textAt, timeAt } from '#shared/kube/index.ts'
+
+export interface Condition {
+  /** The part of the status that the condition describes, such as `listeners: https`. Empty for the object. */
+  readonly part: string
+  readonly type: string
+  readonly status: string
+  readonly reason: string
+  readonly message: string
+  /** Milliseconds since the epoch, or null. */
+  readonly since: number | null
+  readonly meaning: Meaning | null
+}
+
+const maxConditions = 100
+
+/** The conditions of an object and of the parts of its status. Failing ones come first, then the newest. */
+export function conditionsOf(object: KubeObject): readonly Condition[] {
+  const nested = Object.entries(fieldsOf(object.status)).flatMap(([field, value]) =>
+    Array.isArray(value)
+      ? value.flatMap((item, index) => read(object, item, `${field}: ${nameOf(item) || index}`))
+      : read(object, value, field),
+  )
+  return [...read(object, object.status, ''), ...nested]
+    .sort(
+      (a, b) => Number(b.meaning === 'bad') - Number(a.meaning === 'bad') || (b.since ?? 0) - (a.since ?? 0),
+    )
+    .slice(0, maxConditions)
+}
+
+function nameOf(item: unknown): string {
+  const reference = at(item, 'parentRef') ?? at(item, 'ancestorRef')
+  if (reference === undefined) return textAt(item, 'name') || textAt(item, 'device') || textAt(item, 'host')
+  return [textAt(reference, 'name'), textAt(reference, 'sectionName')].filter(Boolean).join('/')
+}
+
+function read(object: KubeObject, holder: unknown, part: string): readonly Condition[] {
+  return listAt(holder, 'conditions')
+    .map(condition => {
+      const type = textAt(condition, 'type')
+      const value = at(condition, 'status')
+      const status = value === true ? 'True' : value === false ? 'False' : textAt(value)
+      return {
+        part,
+        type,
+        status,
+        reason: textAt(condition, 'reason'),
+        message: textAt(condition, 'message'),
+        since: timeAt(condition, 'lastTransitionTime') || timeAt(condition, 'lastUpdateTime') || null,
+        // Argo CD lists only the conditions that apply, without a status.
+        meaning:
+          value === undefined && type.endsWith('Error')
+            ? 'bad'
+            : conditionMeaning(kindOf(object), type, status),
+      }
+    })
+    .filter(({ type }) => type !== '')
+}

@@ -1,0 +1,62 @@
+import { type ReactNode, useState } from 'react'
+import { Chip } from '#renderer/components/ui/index.ts'
+import { textAt } from '#shared/kube/index.ts'
+import styles from './Definition.module.css'
+import { constraintsOf, fieldsIn, type SchemaField, typeText } from './schema.ts'
+
+/** The fields of a schema. Nested fields are rendered only while their parent is open. */
+export function SchemaFields({
+  schema,
+  isRoot = false,
+}: {
+  readonly schema: unknown
+  readonly isRoot?: boolean
+}): ReactNode {
+  const fields = fieldsIn(schema).filter(({ name }) => !isRoot || (name !== 'apiVersion' && name !== 'kind'))
+  return (
+    <ul className={styles.fields}>
+      {fields.map(field => (
+        <Field key={field.name} field={field} startsOpen={isRoot && field.name === 'spec'} />
+      ))}
+    </ul>
+  )
+}
+
+function Field({
+  field,
+  startsOpen,
+}: {
+  readonly field: SchemaField
+  readonly startsOpen: boolean
+}): ReactNode {
+  const { name, schema, isRequired } = field
+  const [isOpen, setIsOpen] = useState(startsOpen)
+  const description = textAt(schema, 'description')
+  const line = (
+    <span className={styles.line}>
+      <span className={styles.name}>{name}</span>
+      <span className={styles.type}>{typeText(schema)}</span>
+      {isRequired && <Chip>required</Chip>}
+      {constraintsOf(schema).map(constraint => (
+        <span key={constraint} className={styles.type}>
+          {constraint}
+        </span>
+      ))}
+      {!isOpen && <span className={styles.preview}>{description}</span>}
+    </span>
+  )
+  if (description === '' && fieldsIn(schema).length === 0) return <li className={styles.leaf}>{line}</li>
+  return (
+    <li>
+      <details open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
+        <summary className={styles.summary}>{line}</summary>
+        {isOpen && (
+          <div className={styles.inside}>
+            {description !== '' && <p className={styles.description}>{description}</p>}
+            <SchemaFields schema={schema} />
+          </div>
+        )}
+      </details>
+    </li>
+  )
+}

@@ -1,0 +1,166 @@
+/** Summaries of Argo CD Applications, Flux objects and Helm's storage objects. */
+
+import { addressOf } from '#renderer/routing/index.ts'
+import type { Meaning } from '#shared/ipc/index.ts'
+import { type Reference, referencesOf } from '#shared/kinds/index.ts'
+import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { chip, code, type FactPart, type Facts, fact, link, scalar, text, time, viewLink } from './fact.ts'
+import { genericFacts, inlineText } from './generic.ts'
+
+const argoMeanings: ReadonlyMap<string, Meaning> = new Map([
+  ...['Healthy', 'Synced', 'Succeeded'].map(word => [word, 'good'] as const),
+  ...['Progressing', 'Suspended', 'OutOfSync', 'Missing', 'Running'].map(word => [word, 'warning'] as const),
+  ...['Degraded', 'Failed', 'Error'].map(word => [word, 'bad'] as const),
+])
+
+function argoChip(word: string): readonly FactPart[] {
+  return word === '' ? [] : [chip(word, argoMeanings.get(word) ?? 'unknown')]
+}
+
+function labeled(holder: unknown, ...fields: readonly string[]): readonly FactPart[] {
+  return fields
+    .filter(field => textAt(holder, field) !== '')
+    .map(field => chip(`${field}: ${textAt(holder, field)}`))
+}
+
+export function applicationFacts(application: KubeObject): Facts {
+  const { spec, status } = application
+  const sources = isSet(spec, 'source') ? [at(spec, 'source')] : listAt(spec, 'sources')
+  const operation = at(status, 'operationState')
+  const automated = at(spec, 'syncPolicy', 'automated')
+  const isAutomated = isSet(automated) && at(automated, 'enabled') !== false
+  const options = ['prune', 'selfHeal'].filter(option => at(automated, option) === true)
+  // Resources in another cluster have no references, and must not link to objects in this one.
+  const isLocal = referencesOf(application).length > 0
+  const resources = listAt(status, 'resources').map(resource => {
+    const [group = '', kind = '', namespace = '', name = ''] = ['group', 'kind', 'namespace', 'name'].map(
+      field => textAt(resource, field),
+    )
+    return [
+      [text(kind)],
+      [isLocal ? link({ group, kind }, namespace, name) : code(name)],
+      [text(namespace)],
+      argoChip(textAt(resource, 'status')),
+      argoChip(textAt(resource, 'health', 'status')),
+    ]
+  })
+  return {
+    facts: [
+      ...fact(
+        'Health',
+        ...argoChip(textAt(status, 'health', 'status')),
+        scalar(at(status, 'health', 'message')),
+      ),
+      ...fact(
+        'Sync',
+        ...argoChip(textAt(status, 'sync', 'status')),
+        scalar(at(status, 'sync', 'revision')),
+        ...listAt(status, 'sync', 'revisions').map(scalar),
+      ),
+      ...fact(
+        'Last sync',
+        ...argoChip(textAt(operation, 'phase')),
+        time(at(operation, 'finishedAt')),
+        scalar(at(operation, 'message')),
+      ),
+      ...sources.flatMap((source, index) =>
+        fact(
+          sources.length > 1 ? `Source ${index + 1}` : 'Source',
+          scalar(at(source, 'repoURL')),
+          ...labeled(source, 'chart', 'path', 'targetRevision'),
+        ),
+      ),
+      ...fact(
+        'Destination',
+        scalar(at(spec, 'destination', 'server')),
+        ...labeled(at(spec, 'destination'), 'name', 'namespace'),
+      ),
+      ...fact('Sync policy', text(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
+      ...fact('Project', scalar(at(spec, 'project'))),
+    ],
+    tables: [
+      { title: 'Resources', columns: ['Kind', 'Name', 'Namespace', 'Sync', 'Health'], rows: resources },
+    ],
+  }
+}
+
+const referenceLink = ({ kind, namespace, name }: Reference): FactPart => link(kind, namespace, name)
+
+/** A Kustomization or a HelmRelease. */
+export function fluxFacts(object: KubeObject): Facts {
+  const { spec, status } = object
+  const references = referencesOf(object)
+  const sources = references.filter(({ relation }) => relation === 'uses source')
+  const inventory = references.filter(({ relation }) => relation === 'manages')
+  const [release] = listAt(status, 'history')
+  const applied = textAt(status, 'lastAppliedRevision') || textAt(release, 'chartVersion')
+  const attempted = textAt(status, 'lastAttemptedRevision')
+  const isRemote = isSet(spec, 'kubeConfig')
+  const releaseName = isRemote ? '' : textAt(release, 'name')
+  const storage = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
+  const own = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
+  const dependencies = listAt(spec, 'dependsOn').map(dependency =>
+    link(
+      own,
+      textAt(dependency, 'namespace') || (object.metadata.namespace ?? ''),
+      textAt(dependency, 'name'),
+    ),
+  )
+  const rows = inventory.map(entry => [
+    [text(entry.kind.kind)],
+    [referenceLink(entry)],
+    [text(entry.namespace)],
+  ])
+  return {
+    facts: [
+      ...fact('Source', ...sources.flatMap(source => [text(source.kind.kind), referenceLink(source)])),
+      ...fact('Path', scalar(at(spec, 'path'))),
+      ...fact(
+        'Chart',
+        scalar(at(spec, 'chart', 'spec', 'chart')),
+        scalar(at(spec, 'chart', 'spec', 'version')),
+      ),
+      ...fact('Applied revision', scalar(applied)),
+      ...fact('Attempted revision', attempted === applied ? null : scalar(attempted)),
+      ...fact(
+        'Helm release',
+        releaseName === ''
+          ? null
+          : viewLink(releaseName, context => addressOf.helm(context, storage, releaseName)),
+      ),
+      ...fact('Target namespace', scalar(at(spec, 'targetNamespace'))),
+      ...fact('Target cluster', isRemote ? text('Another cluster, set by spec.kubeConfig') : null),
+      ...fact('Depends on', ...dependencies),
+      ...fact('Interval', scalar(at(spec, 'interval'))),
+      ...fact('Prune', scalar(at(spec, 'prune'))),
+    ],
+    tables: [{ title: 'Inventory', columns: ['Kind', 'Name', 'Namespace'], rows }],
+  }
+}
+
+/** A GitRepository, OCIRepository, HelmRepository or Bucket. */
+export function fluxSourceFacts({ spec, status }: KubeObject): Facts {
+  return {
+    facts: [
+      ...fact('URL', scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))),
+      ...fact('Reference', isSet(spec, 'ref') ? code(inlineText(at(spec, 'ref'))) : null),
+      ...fact('Revision', scalar(at(status, 'artifact', 'revision'))),
+      ...fact('Last update', time(at(status, 'artifact', 'lastUpdateTime'))),
+      ...fact('Interval', scalar(at(spec, 'interval'))),
+    ],
+    tables: [],
+  }
+}
+
+/** A Secret or a ConfigMap. Helm stores each revision of a release in one. */
+export function dataFacts(object: KubeObject): Facts {
+  const generic = genericFacts(object)
+  const { namespace = '', labels } = object.metadata
+  const name = textAt(labels, 'name')
+  if (textAt(labels, 'owner') !== 'helm' || name === '') return generic
+  const release = viewLink(`Helm release ${name}`, context => addressOf.helm(context, namespace, name))
+  return {
+    ...generic,
+    facts: [...fact('Stores', release, text(`revision ${textAt(labels, 'version')}`)), ...generic.facts],
+  }
+}

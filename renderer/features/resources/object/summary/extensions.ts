@@ -1,0 +1,115 @@
+/** Summaries of APIServices, ResourceClaims and policy reports. */
+import { kinds } from '#shared/kinds/index.ts'
+import { at, fieldsOf, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import {
+  chip,
+  code,
+  type FactPart,
+  type Facts,
+  fact,
+  link,
+  optionalLink,
+  scalar,
+  scalarText,
+  text,
+} from './fact.ts'
+import { inlineText } from './generic.ts'
+
+export function apiServiceFacts({ spec }: KubeObject): Facts {
+  return {
+    facts: [
+      ...fact('API', code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/'))),
+      ...fact(
+        'Served by',
+        text(isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server'),
+      ),
+      ...fact('Group priority', scalar(at(spec, 'groupPriorityMinimum'))),
+      ...fact('Version priority', scalar(at(spec, 'versionPriority'))),
+    ],
+    tables: [],
+  }
+}
+
+export function resourceClaimFacts({ metadata, spec, status }: KubeObject): Facts {
+  const deviceClass = { group: 'resource.k8s.io', kind: 'DeviceClass' }
+  const requests = listAt(spec, 'devices', 'requests').flatMap(request => {
+    const alternatives = listAt(request, 'firstAvailable')
+    // In v1beta1, the fields of `exactly` are in the request itself.
+    return (alternatives.length > 0 ? alternatives : [at(request, 'exactly') ?? request]).map(wanted => [
+      [
+        code(
+          alternatives.length > 0
+            ? `${textAt(request, 'name')}/${textAt(wanted, 'name')}`
+            : textAt(request, 'name'),
+        ),
+      ],
+      [link(deviceClass, '', textAt(wanted, 'deviceClassName'))],
+      [text(textAt(wanted, 'allocationMode') === 'All' ? 'All' : scalarText(at(wanted, 'count') ?? 1))],
+      listAt(wanted, 'selectors').map(selector => code(textAt(selector, 'cel', 'expression'))),
+    ])
+  })
+  const devices = listAt(status, 'allocation', 'devices', 'results').map(result =>
+    ['device', 'driver', 'pool', 'request'].map(field => [code(textAt(result, field))]),
+  )
+  const consumers = listAt(status, 'reservedFor').map(consumer =>
+    textAt(consumer, 'resource') === 'pods'
+      ? link(kinds.pod, metadata.namespace ?? '', textAt(consumer, 'name'))
+      : code(`${textAt(consumer, 'resource')}/${textAt(consumer, 'name')}`),
+  )
+  return {
+    facts: [
+      ...fact('Allocation', text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated')),
+      ...fact(
+        'Nodes',
+        ...listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(nodeParts),
+      ),
+      ...fact('Reserved for', ...consumers),
+    ],
+    tables: [
+      { title: 'Devices', columns: ['Device', 'Driver', 'Pool', 'Request'], rows: devices },
+      { title: 'Requests', columns: ['Name', 'DeviceClass', 'Count', 'Selectors'], rows: requests },
+    ],
+  }
+}
+
+function nodeParts(term: unknown): readonly (FactPart | null)[] {
+  const [field] = listAt(term, 'matchFields')
+  return textAt(field, 'key') === 'metadata.name' && textAt(field, 'operator') === 'In'
+    ? listAt(field, 'values').map(name => optionalLink(kinds.node, '', textAt(name)))
+    : [code(inlineText(term))]
+}
+
+const resultMeanings = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
+
+export function policyReportFacts(report: KubeObject): Facts {
+  const objectParts = (reference: unknown): readonly FactPart[] => {
+    const kind = {
+      group: parseApiVersion(textAt(reference, 'apiVersion')).group,
+      kind: textAt(reference, 'kind'),
+    }
+    return [text(kind.kind), link(kind, textAt(reference, 'namespace'), textAt(reference, 'name'))]
+  }
+  const meanings = new Map(Object.entries(resultMeanings))
+  const order = [...meanings.keys()]
+  const rank = (result: unknown): number => order.indexOf(textAt(result, 'result'))
+  const rows = listAt(report, 'results')
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map(result => [
+      [chip(textAt(result, 'result'), meanings.get(textAt(result, 'result')))],
+      [code(textAt(result, 'policy'))],
+      textAt(result, 'rule') === '' ? [] : [code(textAt(result, 'rule'))],
+      listAt(result, 'resources').flatMap(objectParts),
+      [text(textAt(result, 'message'))],
+    ])
+  const counts = Object.entries(fieldsOf(report.summary)).filter(([, count]) => Boolean(count))
+  return {
+    facts: [
+      ...fact('Object', ...(isSet(report, 'scope') ? objectParts(report.scope) : [])),
+      ...fact(
+        'Totals',
+        ...counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, meanings.get(result))),
+      ),
+    ],
+    tables: [{ title: 'Results', columns: ['Result', 'Policy', 'Rule', 'Object', 'Message'], rows }],
+  }
+}

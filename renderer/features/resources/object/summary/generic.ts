@@ -1,0 +1,123 @@
+/** The summary of kinds that have none of their own: short fields as facts, and lists of objects as tables. */
+import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { counted, excerpt } from '#shared/text/index.ts'
+import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'
+
+const maxFacts = 40
+const maxTables = 8
+const maxColumns = 6
+const maxDepth = 3
+const maxText = 200
+const shownElsewhere: ReadonlySet<string> = new Set([
+  'apiVersion',
+  'kind',
+  'metadata',
+  'data',
+  'binaryData',
+  'stringData',
+])
+/** Columns that identify a row come first. */
+const leadingColumns = ['name', 'kind', 'type', 'key']
+
+export function genericFacts(object: KubeObject): Facts {
+  const { spec, status, ...others } = object
+  const fields = [
+    ...Object.entries(others).filter(([name]) => !shownElsewhere.has(name)),
+    ...(isMapping(spec) ? Object.entries(spec) : [['spec', spec] as const]),
+    ['status', status] as const,
+  ].flatMap(([name, value]) => leavesOf(name, value, 1))
+  const namespace = object.metadata.namespace ?? ''
+  const facts: Fact[] = []
+  const tables: FactTable[] = []
+  let omitted = 0
+  for (const [path, value] of fields) {
+    if (isObjectList(value) && tables.length < maxTables) tables.push(tableOf(path, value, namespace))
+    else if (facts.length < maxFacts) facts.push({ term: path, parts: valueParts(path, value, namespace) })
+    else omitted++
+  }
+  if (omitted > 0) facts.push({ term: '…', parts: [text(`${counted(omitted, 'more field')} in the YAML`)] })
+  return { facts, tables }
+}
+
+function leavesOf(path: string, value: unknown, depth: number): readonly (readonly [string, unknown])[] {
+  if (value === null || value === undefined || isShownAsConditions(path, value)) return []
+  if (!isMapping(value) || depth > maxDepth || isReference(value)) return [[path, value]]
+  const entries = Object.entries(value)
+  if (entries.length === 0) return path === 'status' ? [] : [[path, value]]
+  return entries.flatMap(([name, field]) => leavesOf(`${path}.${name}`, field, depth + 1))
+}
+
+/** The same places that `conditionsOf` reads. */
+function isShownAsConditions(path: string, value: unknown): boolean {
+  return Array.isArray(value) && /^status(\.[^.]+)?\.conditions$/.test(path)
+}
+
+function isObjectList(value: unknown): value is readonly Fields[] {
+  return Array.isArray(value) && value.length > 0 && value.every(isMapping)
+}
+
+function isReference(value: Fields): boolean {
+  const isOnlyReference = Object.keys(value).every(key =>
+    /^(apiVersion|apiGroup|group|kind|namespace|name|uid)$/.test(key),
+  )
+  return isOnlyReference && textAt(value, 'kind') !== '' && textAt(value, 'name') !== ''
+}
+
+function tableOf(title: string, items: readonly Fields[], namespace: string): FactTable {
+  const names = new Set(
+    items.flatMap(item =>
+      Object.keys(item).filter(name => !isShownAsConditions(`${title}.${name}`, item[name])),
+    ),
+  )
+  const all = [...new Set([...leadingColumns.filter(name => names.has(name)), ...names])]
+  const columns = all.slice(0, maxColumns)
+  const rest = all.slice(maxColumns)
+  const rows = items.map(item => {
+    const cells = columns.map(name =>
+      Object.hasOwn(item, name) ? valueParts(name, item[name], namespace) : [],
+    )
+    const others = Object.entries(item).filter(([name]) => rest.includes(name))
+    return rest.length === 0
+      ? cells
+      : [...cells, others.length === 0 ? [] : [code(inlineText(Object.fromEntries(others)))]]
+  })
+  return {
+    title,
+    columns: rest.length === 0 ? columns : [...columns, 'Other fields'],
+    rows: all.length === 0 ? [] : rows,
+  }
+}
+
+function valueParts(path: string, value: unknown, namespace: string): readonly FactPart[] {
+  if (isMapping(value) && isReference(value)) {
+    const group =
+      textAt(value, 'group') ||
+      textAt(value, 'apiGroup') ||
+      parseApiVersion(textAt(value, 'apiVersion')).group
+    const kind = textAt(value, 'kind')
+    return [text(kind), link({ group, kind }, textAt(value, 'namespace') || namespace, textAt(value, 'name'))]
+  }
+  if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path)) return [text(modeText(value))]
+  return [
+    typeof value === 'string' || typeof value === 'object' ? code(inlineText(value)) : text(String(value)),
+  ]
+}
+
+/** Any value on one short line, in the style of YAML's flow notation. */
+export function inlineText(value: unknown): string {
+  const whole = flowText(value, 0)
+  const isWrapped = typeof value === 'object' && value !== null && whole.length > 2
+  return excerpt(isWrapped ? whole.slice(1, -1) : whole, maxText)
+}
+
+function flowText(value: unknown, depth: number): string {
+  if (typeof value !== 'object' || value === null)
+    return value === '' ? '""' : excerpt(String(value), maxText)
+  if (depth > 2 * maxDepth) return '…'
+  let body = ''
+  for (const [name, field] of Object.entries(value)) {
+    if (body.length > maxText) break
+    body += `${body && ', '}${Array.isArray(value) ? '' : `${name}: `}${flowText(field, depth + 1)}`
+  }
+  return Array.isArray(value) ? `[${body}]` : `{${body}}`
+}

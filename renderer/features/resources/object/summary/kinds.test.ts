@@ -1,0 +1,222 @@
+import { describe, expect, it } from 'vitest'
+import type { Cause } from '#shared/kinds/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { conditionsOf } from './conditions.ts'
+import { fieldsIn, typeText, validationRules } from './definition/schema.ts'
+import type { FactPart } from './fact.ts'
+import { factsOf } from './summaries.ts'
+import { withoutRepeats } from './trouble.ts'
+
+function object(type: string, fields: object): KubeObject {
+  const [group, kind = ''] = type.split('/')
+  return {
+    apiVersion: group ? `${group}/v1` : 'v1',
+    kind,
+    metadata: { name: 'x', namespace: 'shop' },
+    ...fields,
+  }
+}
+
+function partText(part: FactPart): string {
+  if (part.type === 'link') return `<${part.kind.kind} ${part.namespace}/${part.name}>`
+  return part.type === 'time' ? 'time' : part.text
+}
+
+/** One line for each fact and each table row. */
+function lines(type: string, fields: object): readonly string[] {
+  const { facts, tables } = factsOf(object(type, fields))
+  const cell = (parts: readonly FactPart[]): string => parts.map(partText).join(' ')
+  return [
+    ...facts.map(({ term, parts }) => `${term}: ${cell(parts)}`),
+    ...tables.flatMap(({ title, rows }) =>
+      rows.map(row => `${title}: ${row.map(cell).filter(Boolean).join(' | ')}`),
+    ),
+  ]
+}
+
+describe('NetworkPolicy', () => {
+  const policy = (spec: object) => lines('networking.k8s.io/NetworkPolicy', { spec })
+  const web = { matchLabels: { app: 'web' } }
+
+  it('describes peers and ports', () => {
+    const from = [
+      { podSelector: web },
+      { namespaceSelector: {} },
+      { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'ops' } }, podSelector: web },
+      { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
+    ]
+    const ports = [{ port: 80, endPort: 90 }, { protocol: 'UDP' }]
+    expect(policy({ podSelector: web, ingress: [{ from }, { ports }] })).toEqual([
+      'Applies to: Pods with app=web in this namespace',
+      'Ingress: Denied, unless this or another policy allows it',
+      'Egress: Not restricted by this policy',
+      'Allowed ingress: Pods with app=web in this namespace | All ports',
+      'Allowed ingress: All Pods in all namespaces | All ports',
+      'Allowed ingress: Pods with app=web in namespace ops | All ports',
+      'Allowed ingress: 10.0.0.0/8 except 10.1.0.0/16 | All ports',
+      'Allowed ingress: Any source | TCP 80–90, All UDP ports',
+    ])
+  })
+
+  it('ignores the rules of a direction that policyTypes omits', () => {
+    expect(policy({ podSelector: {}, policyTypes: ['Egress'], ingress: [{}] })).toEqual([
+      'Applies to: All Pods in this namespace',
+      'Ingress: Not restricted by this policy',
+      'Egress: Denied, unless another policy allows it',
+    ])
+  })
+})
+
+it('shows the matches, backends and failing condition of a route', () => {
+  const type = 'gateway.networking.k8s.io/HTTPRoute'
+  const parentRef = { name: 'public', namespace: 'gateways' }
+  const matches = [{ method: 'GET', path: { value: '/cart' }, headers: [{ name: 'beta', value: '1' }] }]
+  const conditions = [
+    { type: 'Accepted', status: 'True' },
+    { type: 'ResolvedRefs', status: 'False' },
+  ]
+  const route = {
+    spec: { parentRefs: [parentRef], rules: [{ matches, backendRefs: [{ name: 'cart', port: 80 }] }] },
+    status: { parents: [{ parentRef, conditions }] },
+  }
+  expect(lines(type, route)).toEqual([
+    'Attached to: <Gateway gateways/public> namespace gateways',
+    'Rules: GET, PathPrefix /cart, header beta=1 | <Service shop/cart> port 80',
+  ])
+  expect(conditionsOf(object(type, route))[0]).toMatchObject({
+    part: 'parents: public',
+    type: 'ResolvedRefs',
+    meaning: 'bad',
+  })
+})
+
+it.each([
+  ['https://kubernetes.default.svc', '<Deployment shop/web>'],
+  ['https://other.example.com', 'web'],
+])('links the resources of an Application only in its own cluster: %s', (server, name) => {
+  const resources = [
+    { group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web', status: 'OutOfSync' },
+  ]
+  expect(
+    lines('argoproj.io/Application', { spec: { destination: { server } }, status: { resources } }),
+  ).toContain(`Resources: Deployment | ${name} | shop | OutOfSync`)
+})
+
+it('shows the source, revision and inventory of a Kustomization', () => {
+  expect(
+    lines('kustomize.toolkit.fluxcd.io/Kustomization', {
+      spec: { sourceRef: { kind: 'GitRepository', name: 'apps' } },
+      status: {
+        lastAppliedRevision: 'main@sha1:abc',
+        inventory: { entries: [{ id: 'blog_web_apps_Deployment' }] },
+      },
+    }),
+  ).toEqual([
+    'Source: GitRepository <GitRepository shop/apps>',
+    'Applied revision: main@sha1:abc',
+    'Inventory: Deployment | <Deployment blog/web> | blog',
+  ])
+})
+
+it('shows the devices of a ResourceClaim', () => {
+  const results = [{ device: 'gpu-0', driver: 'gpu.example.com', pool: 'node-1', request: 'gpu' }]
+  expect(
+    lines('resource.k8s.io/ResourceClaim', {
+      spec: { devices: { requests: [{ name: 'gpu', exactly: { deviceClassName: 'large', count: 2 } }] } },
+      status: { allocation: { devices: { results } }, reservedFor: [{ resource: 'pods', name: 'train' }] },
+    }),
+  ).toEqual([
+    'Allocation: Allocated',
+    'Reserved for: <Pod shop/train>',
+    'Devices: gpu-0 | gpu.example.com | node-1 | gpu',
+    'Requests: gpu | <DeviceClass /large> | 2',
+  ])
+})
+
+it('shows lists of objects as tables in the generic summary', () => {
+  const spec = {
+    pools: [{ size: 3, name: 'a', zones: [{ id: 1 }] }],
+    issuer: { kind: 'Issuer', group: 'example.com', name: 'ca' },
+    mixed: [1, { a: [] }],
+  }
+  expect(lines('example.com/Thing', { spec })).toEqual([
+    'issuer: Issuer <Issuer shop/ca>',
+    'mixed: 1, {a: []}',
+    'pools: a | 3 | {id: 1}',
+  ])
+})
+
+it.each([
+  ...[
+    '/Namespace',
+    '/ResourceQuota',
+    '/LimitRange',
+    '/Secret',
+    'networking.k8s.io/NetworkPolicy',
+    'networking.k8s.io/Ingress',
+  ],
+  ...['gateway.networking.k8s.io/Gateway', 'gateway.networking.k8s.io/GRPCRoute', 'argoproj.io/Application'],
+  ...[
+    'helm.toolkit.fluxcd.io/HelmRelease',
+    'source.toolkit.fluxcd.io/Bucket',
+    'resource.k8s.io/ResourceClaim',
+  ],
+  ...['apiregistration.k8s.io/APIService', 'wgpolicyk8s.io/PolicyReport', 'example.com/Thing'],
+])('summarizes a malformed %s', type => {
+  const names =
+    'rules matches backendRefs listeners parentRefs ingress from ports podSelector resources sources history devices requests results limits hard conditions method'.split(
+      ' ',
+    )
+  const nest = (inner: unknown) => Object.fromEntries(names.map(name => [name, inner]))
+  for (const odd of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
+    for (const value of [odd, nest(odd), nest([nest(odd)])]) {
+      const fields = { spec: value, status: value, results: value }
+      expect(lines(type, fields).join()).not.toContain('[object')
+      expect(conditionsOf(object(type, fields))).toEqual([])
+    }
+  }
+})
+
+it('reads fields and validation rules through lists and maps', () => {
+  const pool = {
+    type: 'object',
+    required: ['size'],
+    properties: { size: { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self > 0' }] } },
+  }
+  const pools = { type: 'array', items: { type: 'object', additionalProperties: pool } }
+  expect(typeText(pools)).toBe('[]map[string]object')
+  expect(fieldsIn(pools)).toMatchObject([{ name: 'size', isRequired: true }])
+  expect(validationRules({ properties: { pools } })).toEqual([
+    { path: 'pools[*][*].size', rule: 'self > 0', message: '' },
+  ])
+})
+
+it('does not repeat the cause in the list of failing containers', () => {
+  const cause = { title: 'Image not found', detail: 'Back-off pulling image "web"' } as Cause
+  const pulling = {
+    container: 'a',
+    state: 'ImagePullBackOff',
+    message: cause.detail,
+    restarts: 0,
+    lastExit: null,
+  }
+  const other = { ...pulling, message: 'back-off 5m' }
+  expect(withoutRepeats([pulling, { ...pulling, restarts: 2 }, other], cause)).toEqual([
+    { ...pulling, restarts: 2, message: '' },
+    other,
+  ])
+})
+
+it('shows the selectors and rules of a policy binding', () => {
+  const matchResources = {
+    namespaceSelector: { matchLabels: { tier: 'prod' } },
+    excludeResourceRules: [{ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] }],
+  }
+  const spec = { policyName: 'p', matchResources, paramRef: { selector: { matchLabels: { app: 'web' } } } }
+  expect(lines('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', { spec }).slice(1)).toEqual([
+    'Namespace selector: tier=prod',
+    'Object selector: Not set',
+    'Excluded resources: create pods',
+    'Parameters: app=web',
+  ])
+})

@@ -1,0 +1,79 @@
+/** Summaries of Namespaces and of the objects that set limits in them. */
+
+import { addressOf } from '#renderer/routing/index.ts'
+import {
+  at,
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  quantityNumber,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
+import { chip, code, type FactPart, type Facts, fact, scalar, scalarText, text, viewLink } from './fact.ts'
+import { inlineText } from './generic.ts'
+
+export function namespaceFacts(namespace: KubeObject): Facts {
+  const { name, labels, deletionTimestamp } = namespace.metadata
+  const levels = ['enforce', 'warn', 'audit'].flatMap(mode => {
+    const level = textAt(labels, `pod-security.kubernetes.io/${mode}`)
+    const version = textAt(labels, `pod-security.kubernetes.io/${mode}-version`)
+    return level === '' ? [] : [chip(`${mode}: ${level} ${version}`.trim())]
+  })
+  const finalizers = deletionTimestamp === undefined ? [] : stringsOf(at(namespace, 'spec', 'finalizers'))
+  return {
+    facts: [
+      ...fact('Phase', scalar(at(namespace, 'status', 'phase'))),
+      ...fact(
+        'Pod Security',
+        ...(levels.length > 0 ? levels : [text("No labels. The cluster's default applies.")]),
+      ),
+      ...fact('Finalizers', ...finalizers.map(code)),
+      ...fact(
+        'Map',
+        viewLink('Show in map', context => addressOf.map(context, name)),
+      ),
+    ],
+    tables: [],
+  }
+}
+
+export function quotaFacts({ spec, status }: KubeObject): Facts {
+  const rows = Object.entries(fieldsOf(at(spec, 'hard'))).map(([resource, value]) => {
+    const [used, hard] = [scalarText(at(status, 'used', resource)), scalarText(value)]
+    return [[code(resource)], [text(used || 'Unknown')], [text(hard)], usedShare(used, hard)]
+  })
+  return {
+    facts: [
+      ...fact('Scopes', ...stringsOf(at(spec, 'scopes')).map(code)),
+      ...fact(
+        'Scope selector',
+        ...listAt(spec, 'scopeSelector', 'matchExpressions').map(each => code(inlineText(each))),
+      ),
+    ],
+    tables: [{ title: 'Usage against quota', columns: ['Resource', 'Used', 'Hard', 'Percent used'], rows }],
+  }
+}
+
+function usedShare(usedText: string, hardText: string): readonly FactPart[] {
+  const [used, hard] = [quantityNumber(usedText), quantityNumber(hardText)]
+  if (used === null || hard === null || hard === 0) return []
+  const percent = `${Math.round((100 * used) / hard)}%`
+  return [used >= 0.9 * hard ? chip(percent, 'warning') : text(percent)]
+}
+
+export function limitRangeFacts(range: KubeObject): Facts {
+  const fields = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio']
+  const rows = listAt(range, 'spec', 'limits').flatMap(limit =>
+    [...new Set(fields.flatMap(field => Object.keys(fieldsOf(at(limit, field)))))].map(resource => [
+      [text(textAt(limit, 'type'))],
+      [code(resource)],
+      ...fields.map(field => {
+        const value = scalarText(at(limit, field, resource))
+        return value === '' ? [] : [text(value)]
+      }),
+    ]),
+  )
+  const columns = ['Type', 'Resource', 'Min', 'Max', 'Default request', 'Default limit', 'Max ratio']
+  return { facts: [], tables: [{ title: 'Limits', columns, rows }] }
+}

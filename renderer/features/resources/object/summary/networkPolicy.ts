@@ -1,0 +1,83 @@
+import { selectorAt } from '#shared/kinds/index.ts'
+import {
+  at,
+  isSet,
+  type KubeObject,
+  listAt,
+  numberAt,
+  printLabelSelector,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
+import { type Facts, type FactTable, fact, scalarText, text } from './fact.ts'
+
+type Direction = 'Ingress' | 'Egress'
+
+export function networkPolicyFacts(policy: KubeObject): Facts {
+  const declared = stringsOf(at(policy, 'spec', 'policyTypes'))
+  const rulesOf = (direction: Direction): readonly unknown[] =>
+    listAt(policy, 'spec', direction.toLowerCase())
+  // Without policyTypes, a policy always restricts ingress, and restricts egress if it has egress rules.
+  const restricts = (direction: Direction): boolean =>
+    declared.length > 0
+      ? declared.includes(direction)
+      : direction === 'Ingress' || rulesOf(direction).length > 0
+  const effect = (direction: Direction): string => {
+    if (!restricts(direction)) return 'Not restricted by this policy'
+    return rulesOf(direction).length === 0
+      ? 'Denied, unless another policy allows it'
+      : 'Denied, unless this or another policy allows it'
+  }
+  const directions = ['Ingress', 'Egress'] as const
+  return {
+    facts: [
+      ...fact('Applies to', text(`${podsText(at(policy, 'spec'))} in this namespace`)),
+      ...directions.flatMap(direction => fact(direction, text(effect(direction)))),
+    ],
+    tables: directions.filter(restricts).map(direction => ruleTable(direction, rulesOf(direction))),
+  }
+}
+
+function ruleTable(direction: Direction, rules: readonly unknown[]): FactTable {
+  const [field, column, anyPeer] =
+    direction === 'Ingress' ? ['from', 'From', 'Any source'] : ['to', 'To', 'Any destination']
+  const rows = rules.flatMap(rule => {
+    const peers = listAt(rule, field).map(peerText)
+    const ports = listAt(rule, 'ports').map(portText).join(', ') || 'All ports'
+    return (peers.length === 0 ? [anyPeer] : peers).map(peer => [[text(peer)], [text(ports)]])
+  })
+  return { title: `Allowed ${direction.toLowerCase()}`, columns: [column, 'Ports'], rows }
+}
+
+/** Empty if the selector matches everything. */
+function selectorText(holder: unknown, field: string): string {
+  if (!isSet(holder, field)) return ''
+  const selector = selectorAt(holder, field)
+  return selector === null
+    ? '(invalid selector)'
+    : printLabelSelector(selector).replace(/ in \(([^,()]*)\)/g, '=$1')
+}
+
+function podsText(holder: unknown): string {
+  const selector = selectorText(holder, 'podSelector')
+  return selector === '' ? 'All Pods' : `Pods with ${selector}`
+}
+
+function peerText(peer: unknown): string {
+  const cidr = textAt(peer, 'ipBlock', 'cidr')
+  const except = stringsOf(at(peer, 'ipBlock', 'except'))
+  if (cidr !== '') return except.length === 0 ? cidr : `${cidr} except ${except.join(', ')}`
+  if (!isSet(peer, 'namespaceSelector')) return `${podsText(peer)} in this namespace`
+  const selector = selectorText(peer, 'namespaceSelector')
+  if (selector === '') return `${podsText(peer)} in all namespaces`
+  const [, name] = /^kubernetes\.io\/metadata\.name=([^,]+)$/.exec(selector) ?? []
+  return `${podsText(peer)} in ${name === undefined ? `namespaces with ${selector}` : `namespace ${name}`}`
+}
+
+function portText(entry: unknown): string {
+  const protocol = textAt(entry, 'protocol') || 'TCP'
+  const port = scalarText(at(entry, 'port'))
+  const end = numberAt(entry, 'endPort')
+  if (port === '') return `All ${protocol} ports`
+  return end === null ? `${protocol} ${port}` : `${protocol} ${port}–${end}`
+}

@@ -1,0 +1,145 @@
+/** Summaries of Ingresses and of the Gateway API. */
+import { type KindName, kinds } from '#shared/kinds/index.ts'
+import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
+import { code, type FactPart, type Facts, fact, link, optionalLink, scalarText, text } from './fact.ts'
+import { inlineText } from './generic.ts'
+
+const gatewayGroup = 'gateway.networking.k8s.io'
+
+export function ingressFacts(ingress: KubeObject): Facts {
+  const namespace = ingress.metadata.namespace ?? ''
+  const backend = (value: unknown): readonly FactPart[] => {
+    if (isSet(value, 'resource')) return referenceParts(at(value, 'resource'), kinds.service, namespace)
+    const port = scalarText(at(value, 'service', 'port', 'number') ?? at(value, 'service', 'port', 'name'))
+    return isSet(value, 'service')
+      ? [link(kinds.service, namespace, textAt(value, 'service', 'name')), text(`port ${port}`)]
+      : []
+  }
+  const rules = listAt(ingress, 'spec', 'rules').flatMap(rule =>
+    listAt(rule, 'http', 'paths').map(path => [
+      [code(textAt(rule, 'host') || '*')],
+      [code(textAt(path, 'path') || '/')],
+      [text(textAt(path, 'pathType'))],
+      backend(at(path, 'backend')),
+    ]),
+  )
+  const tls = listAt(ingress, 'spec', 'tls').map(entry => [
+    stringsOf(at(entry, 'hosts')).map(code),
+    [optionalLink(kinds.secret, namespace, textAt(entry, 'secretName')) ?? text("The controller's default")],
+  ])
+  const addresses = listAt(ingress, 'status', 'loadBalancer', 'ingress')
+  const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
+  return {
+    facts: [
+      ...fact('IngressClass', optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName'))),
+      ...fact('Addresses', ...addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname')))),
+      ...fact('Default backend', ...backend(at(ingress, 'spec', 'defaultBackend'))),
+    ],
+    tables: [
+      { title: 'Rules', columns: ['Host', 'Path', 'Type', 'Backend'], rows: rules },
+      { title: 'TLS', columns: ['Hosts', 'Secret'], rows: tls },
+    ],
+  }
+}
+
+/** A link with the details of a reference. The kind and the namespace appear only if they are not the default. */
+function referenceParts(reference: unknown, usual: KindName, ownNamespace: string): readonly FactPart[] {
+  const kind = textAt(reference, 'kind') || usual.kind
+  const group = textAt(at(reference, 'group') ?? at(reference, 'apiGroup') ?? usual.group)
+  const namespace = textAt(reference, 'namespace') || ownNamespace
+  const details = Object.entries({
+    namespace: namespace === ownNamespace ? '' : namespace,
+    listener: textAt(reference, 'sectionName'),
+    port: scalarText(at(reference, 'port')),
+  }).filter(([, value]) => value !== '')
+  return [
+    ...(kind === usual.kind ? [] : [text(kind)]),
+    link({ group: group === 'core' ? '' : group, kind }, namespace, textAt(reference, 'name')),
+    ...details.map(([name, value]) => text(`${name} ${value}`)),
+  ]
+}
+
+export function routeFacts(route: KubeObject): Facts {
+  const namespace = route.metadata.namespace ?? ''
+  const rows = listAt(route, 'spec', 'rules').flatMap(rule => {
+    const matches = listAt(rule, 'matches').map(matchText).filter(Boolean)
+    const match = matches.length === 0 ? [text('All traffic')] : [code(matches.join(' or '))]
+    const backends = listAt(rule, 'backendRefs')
+    return (backends.length === 0 ? [null] : backends).map(backend => [
+      match,
+      backend === null ? [text('None')] : referenceParts(backend, kinds.service, namespace),
+      backends.length > 1 ? [text(scalarText(at(backend, 'weight') ?? 1))] : [],
+      [...listAt(rule, 'filters'), ...listAt(backend, 'filters')].map(filter => code(textAt(filter, 'type'))),
+    ])
+  })
+  const gateway = { group: gatewayGroup, kind: 'Gateway' }
+  const parents = listAt(route, 'spec', 'parentRefs')
+  return {
+    facts: [
+      ...fact('Hostnames', ...stringsOf(at(route, 'spec', 'hostnames')).map(code)),
+      ...fact('Attached to', ...parents.flatMap(parent => referenceParts(parent, gateway, namespace))),
+    ],
+    tables: [{ title: 'Rules', columns: ['Match', 'Backend', 'Weight', 'Filters'], rows }],
+  }
+}
+
+function matchText(match: unknown): string {
+  const method = at(match, 'method')
+  const pathType = textAt(match, 'path', 'type') || 'PathPrefix'
+  const pairs = (field: string, label: string): readonly string[] =>
+    listAt(match, field).map(pair => {
+      const operator = textAt(pair, 'type') === 'RegularExpression' ? '~' : '='
+      return `${label} ${textAt(pair, 'name')}${operator}${textAt(pair, 'value')}`
+    })
+  return [
+    // HTTP has a method name, and gRPC has a service and a method.
+    typeof method === 'object'
+      ? `${textAt(method, 'service') || '*'}/${textAt(method, 'method') || '*'}`
+      : textAt(method),
+    isSet(match, 'path') ? `${pathType} ${textAt(match, 'path', 'value') || '/'}` : '',
+    ...pairs('headers', 'header'),
+    ...pairs('queryParams', 'query'),
+  ]
+    .filter(Boolean)
+    .join(', ')
+}
+
+export function gatewayFacts(gateway: KubeObject): Facts {
+  const namespace = gateway.metadata.namespace ?? ''
+  const statuses = new Map(
+    listAt(gateway, 'status', 'listeners').map(status => [textAt(status, 'name'), status]),
+  )
+  const rows = listAt(gateway, 'spec', 'listeners').map(listener => [
+    [code(textAt(listener, 'name'))],
+    [text(`${textAt(listener, 'protocol')} ${scalarText(at(listener, 'port'))}`)],
+    [code(textAt(listener, 'hostname') || '*')],
+    listAt(listener, 'tls', 'certificateRefs').flatMap(secret =>
+      referenceParts(secret, kinds.secret, namespace),
+    ),
+    [text(allowedNamespaces(at(listener, 'allowedRoutes', 'namespaces')))],
+    [text(scalarText(at(statuses.get(textAt(listener, 'name')), 'attachedRoutes')))],
+  ])
+  const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
+  return {
+    facts: [
+      ...fact('GatewayClass', optionalLink(gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName'))),
+      ...fact(
+        'Addresses',
+        ...listAt(gateway, 'status', 'addresses').map(address => code(textAt(address, 'value'))),
+      ),
+    ],
+    tables: [
+      {
+        title: 'Listeners',
+        columns: ['Name', 'Port', 'Hostname', 'Certificate', 'Routes from', 'Routes'],
+        rows,
+      },
+    ],
+  }
+}
+
+function allowedNamespaces(namespaces: unknown): string {
+  const from = textAt(namespaces, 'from')
+  if (from === 'Selector') return `Namespaces with ${inlineText(at(namespaces, 'selector'))}`
+  return from === 'All' ? 'All namespaces' : 'This namespace'
+}

@@ -1,0 +1,16 @@
+import { column } from '#renderer/components/table/index.ts'
+import type { Column } from '#shared/ipc/index.ts'
+
+/** Pods of a node, beside their figures. */
+export const podColumns: readonly Column[] = [
+  column('Namespace'),
+  column('Name'),
+  column('Phase'),
+  column('Age', 'date'),
+]
+
+export const podFigures = ['CPU', 'Memory'].flatMap(name => [
+  { name, description: `${name} usage, relative to the limit or request` },
+  { name: `${name} requested`, description: 'Effective request, as calculated by the scheduler' },
+  { name: `${name} limit`, description: '' },
+])

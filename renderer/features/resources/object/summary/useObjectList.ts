@@ -1,0 +1,28 @@
+import { useTable } from '#renderer/components/table/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
+import type { Resource } from '#shared/kube/index.ts'
+import { useSubject } from '../subject.ts'
+
+export interface ObjectList {
+  /** The first rows, by name. */
+  readonly rows: readonly Row[]
+  readonly total: number
+  /** Why the list may be incomplete. Null if it is complete and current. */
+  readonly gap: string | null
+}
+
+/** The objects of one kind in a namespace, or in all namespaces if it is empty. */
+export function useObjectList(resource: Resource, namespace: string): ObjectList {
+  const { context } = useSubject()
+  const { snapshot } = useTable({
+    sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
+    ...{ labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false } },
+  })
+  const gaps = snapshot.sources.flatMap(({ status }) => {
+    if (status.phase === 'live') return status.partial?.message ?? []
+    if (status.phase === 'stale') return [status.reason.message]
+    return ['error' in status ? status.error.message : 'Loading…']
+  })
+  const gap = snapshot.error?.message ?? (snapshot.isKnown ? (gaps[0] ?? null) : 'Loading…')
+  return { rows: snapshot.rows.filter(row => row !== undefined), total: snapshot.total, gap }
+}

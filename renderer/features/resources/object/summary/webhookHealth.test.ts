@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { configuresWebhooks, healthTable } from './webhookHealth.ts'
+
+const ref = (resource: string, name: string) => ({
+  resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
+  namespace: '',
+  name,
+})
+const entry = (resource: string, name: string, problems: readonly string[] = []) =>
+  ({
+    id: resource,
+    ref: ref(resource, name),
+    webhook: { name: `hook.${name}` },
+    certificate: { meaning: 'good', label: '20 y' },
+    endpoint: { meaning: 'warning', label: 'no Service' },
+    problems: problems.map(title => ({
+      id: 'no-target',
+      severity: 'high',
+      label: title,
+      title,
+      detail: '',
+    })),
+  }) as unknown as WebhookEntry
+
+test('the page of a configuration tells of its own webhooks what their rows tell', () => {
+  const all = [
+    entry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
+    entry('mutatingwebhookconfigurations', 'guard'),
+    entry('validatingwebhookconfigurations', 'other'),
+  ]
+  const statuses = new Map([
+    ['validatingwebhookconfigurations', { status: 'failing', reason: 'EOF' } as never],
+  ])
+  expect(healthTable(all, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
+    [
+      [{ type: 'code', text: 'hook.guard' }],
+      [{ type: 'chip', text: 'Failing', meaning: 'bad' }],
+      [{ type: 'text', text: 'EOF' }],
+      [{ type: 'chip', text: 'Webhook blocks its own Pods', meaning: 'bad' }],
+    ],
+  ])
+  expect(healthTable(all, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
+    { type: 'chip', text: 'Checking…', meaning: 'unknown' },
+  ])
+})
+
+test.each([
+  ['admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', true],
+  ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', false],
+  ['example.com/v1', 'MutatingWebhookConfiguration', false],
+])('%s %s configures webhooks: %s', (apiVersion, kind, expected) => {
+  expect(configuresWebhooks({ apiVersion, kind, metadata: { name: 'a' } })).toBe(expected)
+})

@@ -1,0 +1,31 @@
+import { statusLook, type WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
+import { meaningOfFinding } from '#shared/admission/findings/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { kindOf } from '#shared/kinds/index.ts'
+import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import { chip, code, type FactTable, text } from './fact.ts'
+
+/** Whether an object configures webhooks, so that its page tells how they do. */
+export function configuresWebhooks(object: KubeObject): boolean {
+  const { group, kind } = kindOf(object)
+  return group === 'admissionregistration.k8s.io' && kind.endsWith('WebhookConfiguration')
+}
+
+/** How the webhooks of one configuration do, in the words of the Webhooks view. */
+export function healthTable(
+  webhooks: readonly WebhookEntry[],
+  { resource, name }: ObjectRef,
+  statuses: WebhookStatuses,
+): FactTable {
+  const own = webhooks.filter(({ ref }) => ref.name === name && ref.resource.resource === resource.resource)
+  return {
+    title: 'Health',
+    columns: ['Webhook', 'Status', 'Reason', 'Problems'],
+    rows: own.map(({ id, webhook, problems }) => [
+      [code(webhook.name)],
+      [chip(statusLook(statuses.get(id)).label, statusLook(statuses.get(id)).meaning)],
+      [text(statuses.get(id)?.reason ?? '')],
+      problems.map(each => chip(each.title, meaningOfFinding(each))),
+    ]),
+  }
+}

@@ -1,0 +1,32 @@
+import type { Resource } from '#shared/kube/index.ts'
+import { hasLogs } from '../streamActions.ts'
+
+const objectTabs = [
+  { id: 'summary', title: 'Summary' },
+  { id: 'yaml', title: 'YAML' },
+  { id: 'tree', title: 'Map' },
+  { id: 'admission', title: 'Admission' },
+  { id: 'history', title: 'History' },
+  { id: 'fields', title: 'Fields' },
+  { id: 'events', title: 'Events' },
+  { id: 'logs', title: 'Logs' },
+] as const
+export type ObjectTab = (typeof objectTabs)[number]['id']
+
+/** The tabs of an object of a kind: logs only where there are pods behind it. */
+export function tabsOf(resource: Resource): readonly (typeof objectTabs)[number][] {
+  return hasLogs(resource) ? objectTabs : objectTabs.filter(({ id }) => id !== 'logs')
+}
+
+/** The tab of an address; an unknown name is the first, and so is one that the kind has not. */
+export function tabOf(name: string, resource: Resource): ObjectTab {
+  return tabsOf(resource).find(tab => tab.id === name)?.id ?? 'summary'
+}
+
+/** The tab for a number key or an action ID. Tab IDs are also action IDs. */
+export function tabOfKey(key: string, resource: Resource): ObjectTab | null {
+  const tabs = tabsOf(resource)
+  const number = Number(key)
+  if (Number.isInteger(number) && number > 0) return tabs[number - 1]?.id ?? null
+  return tabs.find(tab => tab.id === key)?.id ?? null
+}

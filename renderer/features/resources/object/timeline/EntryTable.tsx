@@ -1,0 +1,71 @@
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
+import { Age, Chip } from '#renderer/components/ui/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
+import { type Entry, endOf } from './entries.ts'
+
+const eventType = ({ meaning }: Entry) =>
+  meaning === null ? 'Normal' : meaning === 'warning' ? 'Warning' : 'Other'
+
+/** What happened, one line each, the latest first. */
+export function EntryTable({
+  entries,
+  caption,
+}: {
+  readonly entries: readonly Entry[]
+  readonly caption: string
+}) {
+  const { context, ref } = useSubject()
+  return (
+    <table className={styles.table}>
+      <caption className="visually-hidden">{caption}</caption>
+      <thead>
+        <tr>
+          {['Last seen', 'Type', 'Reason', 'Count', 'Source', 'Message'].map(name => (
+            <th key={name} scope="col">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {entries.map(entry => (
+          <tr key={entry.id}>
+            <td className={styles.whole}>
+              <Age since={endOf(entry)} />
+            </td>
+            <td className={styles.whole}>
+              <Chip meaning={entry.meaning ?? undefined}>
+                {entry.type === 'event' ? eventType(entry) : entry.type}
+              </Chip>
+            </td>
+            <td className={entry.type === 'event' ? styles.whole : styles.short}>
+              {visibleText(entry.title)}
+            </td>
+            <td className={styles.whole}>{entry.type === 'event' ? <Times entry={entry} /> : ''}</td>
+            <td className={styles.short}>{visibleText(entry.source)}</td>
+            <td className={styles.message}>
+              <LinkedMessage context={context} namespace={ref.namespace} text={entry.detail} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Times({ entry: { count, from, to } }: { readonly entry: Entry }) {
+  if (count <= 1) return <>1</>
+  return (
+    <>
+      {count.toLocaleString()}
+      {to !== null && to > from && (
+        <span className="hint-text">
+          {' '}
+          in <Age since={from} />
+        </span>
+      )}
+    </>
+  )
+}

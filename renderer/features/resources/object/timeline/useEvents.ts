@@ -1,0 +1,19 @@
+import { useLooked } from '#renderer/components/charts/useLooked.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ObjectEvents } from '#shared/ipc/index.ts'
+import { useSubject } from '../subject.ts'
+
+interface Events {
+  readonly value: ObjectEvents | null
+  readonly error: AppErrorBody | null
+  /** Events are looked up by UID. Computed objects, such as metrics, have none. */
+  readonly hasUid: boolean
+}
+
+/** Events about the object of the page, live. */
+export function useEvents(): Events {
+  const { context, object } = useSubject()
+  const { uid = '', namespace = '' } = object.metadata
+  const hasUid = uid !== ''
+  return { ...useLooked('events.object', hasUid ? { context, namespace, uid } : null), hasUid }
+}

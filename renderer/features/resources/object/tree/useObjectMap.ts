@@ -1,0 +1,29 @@
+import { createContext, use } from 'react'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ResourceMap } from '#shared/ipc/index.ts'
+import { defaultMapOptions } from '../../map/options.ts'
+import { useSubject } from '../subject.ts'
+
+interface ObjectMapState {
+  readonly value: ResourceMap | null
+  readonly error: AppErrorBody | null
+}
+
+/** Shares one stream among all sections of the Summary tab. */
+export const ObjectMapContext = createContext<ObjectMapState>({ value: null, error: null })
+
+/** Opens the stream for `ObjectMapContext`. */
+export function useObjectMapStream(): ObjectMapState {
+  const { context, ref } = useSubject()
+  return useStream('graph.map', {
+    context,
+    scope: { type: 'object', ref, isBrief: true },
+    options: defaultMapOptions,
+  })
+}
+
+/** The map of the Summary tab's object, with default options. Null until it is loaded. */
+export function useObjectMap(): ResourceMap | null {
+  return use(ObjectMapContext).value
+}

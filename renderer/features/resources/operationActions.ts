@@ -1,0 +1,158 @@
+import { openOperation } from '#renderer/components/panels/operationQuestion.ts'
+import { announce } from '#renderer/components/ui/index.ts'
+import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
+import { type ActionId, inapplicableToPod, resourceInfo, summarizePod } from '#shared/kinds/index.ts'
+import {
+  at,
+  type ContextId,
+  type KubeObject,
+  listAt,
+  type ObjectRef,
+  type Resource,
+  type ResourceInfo,
+  textAt,
+} from '#shared/kube/index.ts'
+
+/** Something that can be done to objects of one kind. */
+export interface OperationAction {
+  readonly id: OperationType
+  readonly label: string
+  readonly aliases: readonly string[]
+  readonly keys?: string
+  /** Why it cannot be done in this context; null when it can. */
+  readonly refusal: string | null
+  /** Opens its dialog, or says why not. */
+  readonly run: () => void
+}
+
+/** Operations on a subresource, which the server may not serve. */
+const subresourceOf: Partial<Record<OperationType, string>> = {
+  evict: 'eviction',
+  resize: 'resize',
+  bind: 'binding',
+  token: 'token',
+  approve: 'approval',
+  deny: 'approval',
+}
+
+const oneAtATime: ReadonlySet<OperationType> = new Set([
+  'rollBack',
+  'keys',
+  'token',
+  'bind',
+  'trigger',
+  'resize',
+  'containers',
+])
+
+/** What a kind offers for these objects, the usual first; empty while discovery is not read. */
+export function operationActions(
+  context: ContextId,
+  targets: readonly ObjectRef[],
+  kind: ResourceInfo | null,
+  entry: ContextEntry | null,
+  inapplicable: ReadonlySet<string> = new Set(),
+): readonly OperationAction[] {
+  if (kind === null || targets.length === 0) return []
+  const refusal = writeRefusal(entry)
+  return idsOf(kind)
+    .filter(id => !inapplicable.has(id) && (targets.length === 1 || !oneAtATime.has(id)))
+    .map(id => ({
+      id,
+      ...words[id],
+      refusal,
+      run: () => (refusal === null ? openOperation({ type: id, context, targets }) : announce(refusal)),
+    }))
+}
+
+/** The actions that do not apply to an object in its current state. */
+export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
+  const is = (field: string) => at(object, 'spec', field) === true
+  const conditions = listAt(object, 'status', 'conditions')
+  const hasNoPods = at(object, 'spec', 'replicas') === 0 && !at(object, 'status', 'replicas')
+  const revision = object.metadata.annotations?.['deployment.kubernetes.io/revision']
+  const has = (...types: readonly string[]) =>
+    conditions.some(
+      each => types.includes(textAt(each, 'type')) && (textAt(each, 'status') || 'True') === 'True',
+    )
+  return new Set<ActionId>([
+    is('paused') ? 'pause' : 'resume',
+    is('unschedulable') ? 'cordon' : 'uncordon',
+    is('suspend') ? 'suspend' : 'unsuspend',
+    ...(object.kind === 'Job' && has('Complete', 'Failed')
+      ? (['suspend', 'unsuspend', 'shell'] as const)
+      : []),
+    ...(hasNoPods ? (['shell', 'forward'] as const) : []),
+    ...(revision === '1' ? (['rollBack'] as const) : []),
+    ...(has('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
+    ...(object.kind === 'Pod'
+      ? inapplicableToPod(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)
+      : []),
+  ])
+}
+
+/** The kind as discovery has it; null when it is not read or not served. */
+export function kindOf(
+  resources: readonly ResourceInfo[] | undefined,
+  { group, version, resource }: Resource,
+): ResourceInfo | null {
+  return (
+    resources?.find(each => each.group === group && each.version === version && each.resource === resource) ??
+    null
+  )
+}
+
+/** Why nothing is written in a context; null where it can be. */
+export function writeRefusal(entry: ContextEntry | null): string | null {
+  if (entry === null) return 'The context no longer exists.'
+  if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
+  if (entry.writeBlock !== undefined) return entry.writeBlock
+  return entry.isProtected
+    ? `${entry.label} is read-only. To make changes, turn off read-only mode in the context settings.`
+    : null
+}
+
+function idsOf(kind: ResourceInfo): readonly OperationType[] {
+  const serves = (name: string) => kind.subresources.some(each => each.name === name)
+  const special = (resourceInfo(kind)?.operations ?? []).filter(id => {
+    const subresource = subresourceOf[id]
+    return subresource === undefined ? kind.verbs.includes('patch') : serves(subresource)
+  })
+  const isPatchable = kind.verbs.includes('patch')
+  return [
+    ...(serves('scale') ? (['scale'] as const) : []),
+    ...special,
+    ...(isPatchable ? (['labels', 'annotations'] as const) : []),
+    ...(kind.verbs.includes('delete') ? (['delete'] as const) : []),
+  ]
+}
+
+type Words = Pick<OperationAction, 'label' | 'aliases' | 'keys'>
+
+const words: Readonly<Record<OperationType, Words>> = {
+  scale: { label: 'Scale…', aliases: ['scale', 'replicas'] },
+  restart: { label: 'Restart', aliases: ['restart', 'rollout restart'] },
+  pause: { label: 'Pause rollout', aliases: ['pause'] },
+  resume: { label: 'Resume rollout', aliases: ['resume'] },
+  rollBack: { label: 'Roll back…', aliases: ['rollback', 'undo', 'revision'] },
+  cordon: { label: 'Cordon', aliases: ['cordon'] },
+  uncordon: { label: 'Uncordon', aliases: ['uncordon'] },
+  drain: { label: 'Drain…', aliases: ['drain'] },
+  labels: { label: 'Labels…', aliases: ['label', 'labels'] },
+  annotations: { label: 'Annotations…', aliases: ['annotate', 'annotations'] },
+  taints: { label: 'Taints…', aliases: ['taint', 'taints'] },
+  evict: { label: 'Evict…', aliases: ['evict'] },
+  resize: { label: 'Resize…', aliases: ['resize', 'cpu', 'memory'] },
+  containers: { label: 'Edit containers…', aliases: ['image', 'env', 'set image'] },
+  token: { label: 'Create token…', aliases: ['token'] },
+  approve: { label: 'Approve…', aliases: ['approve'] },
+  deny: { label: 'Deny…', aliases: ['deny'] },
+  bind: { label: 'Bind to node…', aliases: ['bind'] },
+  suspend: { label: 'Suspend', aliases: ['suspend'] },
+  unsuspend: { label: 'Resume', aliases: ['unsuspend', 'resume'] },
+  trigger: { label: 'Run now…', aliases: ['trigger', 'run'] },
+  keys: { label: 'Edit keys…', aliases: ['keys', 'data'] },
+  delete: { label: 'Delete…', aliases: ['delete', 'remove'], keys: 'Delete' },
+  deleteCollection: { label: 'Delete matching…', aliases: ['delete collection'] },
+  removeFinalizers: { label: 'Remove finalizers…', aliases: ['finalizers'] },
+}

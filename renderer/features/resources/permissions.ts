@@ -1,0 +1,100 @@
+import { useCall } from '#renderer/platform/live/index.ts'
+import type { OperationType } from '#shared/ipc/index.ts'
+import type { StreamActionId } from '#shared/kinds/index.ts'
+import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
+
+export type GuardedAction = OperationType | StreamActionId | 'edit'
+
+export interface AccessCheck {
+  readonly verb: string
+  readonly group: string
+  readonly resource: string
+  readonly subresource: string
+  readonly namespace: string
+  readonly name: string
+}
+
+/** The permissions that an action can use. It needs at least one of them. */
+export function checksFor(
+  id: GuardedAction,
+  { resource, namespace, name }: ObjectRef,
+): readonly AccessCheck[] {
+  const own = { group: resource.group, resource: resource.resource, subresource: '', namespace, name }
+  const pods = { group: '', resource: 'pods', name: resource.resource === 'pods' ? name : '' }
+  const any = (verbs: readonly string[], target: Partial<AccessCheck> = {}) =>
+    verbs.map(verb => ({ ...own, verb, ...target }))
+  const modify = ['patch', 'update']
+  const connect = ['create', 'get']
+  switch (id) {
+    case 'logs':
+      return any(['get'], { ...pods, subresource: 'log' })
+    case 'shell':
+    case 'files':
+      return any(connect, { ...pods, subresource: 'exec' })
+    case 'attach':
+      return any(connect, { ...pods, subresource: 'attach' })
+    case 'forward':
+      return any(connect, { ...pods, subresource: 'portforward' })
+    case 'debug':
+      // The namespace of a node's debug Pod is chosen later, in the dialog.
+      return namespace === ''
+        ? []
+        : [...any(['patch'], { subresource: 'ephemeralcontainers' }), ...any(['create'], { name: '' })]
+    case 'scale':
+    case 'resize':
+      return any(modify, { subresource: id })
+    case 'approve':
+    case 'deny':
+      return any(modify, { subresource: 'approval' })
+    case 'evict':
+      return any(['create'], { subresource: 'eviction' })
+    case 'bind':
+      return any(['create'], { subresource: 'binding' })
+    case 'token':
+      return any(['create'], { subresource: 'token' })
+    case 'trigger':
+      return any(['create'], { resource: 'jobs', name: '' })
+    case 'delete':
+      return any(['delete'])
+    case 'deleteCollection':
+      return any(['deletecollection'], { name: '' })
+    default:
+      return any(modify)
+  }
+}
+
+export interface Permissions {
+  readonly isLoading: boolean
+  /** False only if the API server denied every permission that the action can use. */
+  readonly allows: (action: { readonly id: GuardedAction }) => boolean
+}
+
+/** Runs access reviews for actions on an object. A null `ref` sends no requests and allows everything. */
+export function usePermissions(
+  context: ContextId,
+  ref: ObjectRef | null,
+  actions: readonly { readonly id: GuardedAction }[],
+): Permissions {
+  const checksOf = (id: GuardedAction) => (ref === null ? [] : checksFor(id, ref))
+  const unique = new Map(
+    actions.flatMap(({ id }) => checksOf(id)).map(check => [JSON.stringify(check), check]),
+  )
+  const checks = [...unique.values()]
+  const { value, isLoading } = useCall('tables.access', checks.length === 0 ? null : { context, checks })
+  const denied = new Set([...unique.keys()].filter((_key, index) => value?.[index] === false))
+  return {
+    isLoading,
+    allows: ({ id }) => {
+      const needed = checksOf(id)
+      return needed.length === 0 || needed.some(check => !denied.has(JSON.stringify(check)))
+    },
+  }
+}
+
+/** True only if the API server denied `create` in all the namespaces. One call can check at most 40. */
+export function useIsCreateDenied(context: ContextId, kind: Resource, namespaces: readonly string[]) {
+  const create = { verb: 'create', group: kind.group, resource: kind.resource, subresource: '', name: '' }
+  const checks = namespaces.map(namespace => ({ ...create, namespace }))
+  const params = checks.length === 0 || checks.length > 40 ? null : { context, checks }
+  return useCall('tables.access', params).value?.every(isAllowed => isAllowed === false) ?? false
+}

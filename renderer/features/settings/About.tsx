@@ -1,0 +1,60 @@
+import { useState } from 'react'
+import { Button, CodeBlock, copyText, DefinitionList, Section } from '#renderer/components/ui/index.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { Note } from './parts.tsx'
+import styles from './SettingsView.module.css'
+
+/** What runs here, in a form that goes into a report. */
+export function About() {
+  const { value, error } = useCall('diagnostics.info', {})
+  if (error !== null) return <p role="alert">{error.message}</p>
+  if (value === null) return null
+  const host = value.host === 'electron' ? 'Desktop app' : 'Browser (local server)'
+  const facts = [
+    { term: 'Version', description: `Gatehouse ${value.version}` },
+    { term: 'Mode', description: host },
+    { term: 'Node.js', description: value.node },
+    { term: 'Platform', description: value.platform },
+    { term: 'Browser', description: navigator.userAgent },
+  ]
+  const text = facts.map(({ term, description }) => `${term}: ${description}`).join('\n')
+  return (
+    <Section title="About Gatehouse">
+      <DefinitionList items={facts} />
+      <div className={styles.buttons}>
+        <Button onPress={() => void copyText(`${text}\n`, 'version details')}>Copy</Button>
+        <Button onPress={() => navigate(addressOf.diagnostics())}>Open diagnostics</Button>
+      </div>
+      <Licences />
+      <Note>
+        Gatehouse connects only to the contexts you open and to services specified in their kubeconfigs. It
+        sends no telemetry and checks for updates only when you ask.
+      </Note>
+    </Section>
+  )
+}
+
+/** Read only when asked for: it is a long text. */
+function Licences() {
+  const [isShown, setIsShown] = useState(false)
+  const { value, error, isLoading } = useCall('settings.licences', isShown ? {} : null)
+  return (
+    <>
+      <div className={styles.buttons}>
+        <Button isPressed={isShown} onPress={() => setIsShown(!isShown)}>
+          Third-party licenses
+        </Button>
+      </div>
+      {error !== null && <p role="alert">{error.message}</p>}
+      {isShown && !isLoading && value === null && error === null && (
+        <Note>Gatehouse is running from source. See node_modules for the licenses.</Note>
+      )}
+      {value !== null && (
+        <div className={styles.long}>
+          <CodeBlock label="Licenses">{value}</CodeBlock>
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,42 @@
+import { Section } from '#renderer/components/ui/index.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
+import type { Settings } from '#shared/ipc/index.ts'
+import { Choice } from './Choice.tsx'
+import { save } from './save.ts'
+
+const themes = [
+  { id: 'system', label: 'System', detail: 'follows the operating system' },
+  { id: 'light', label: 'Light', detail: '' },
+  { id: 'dark', label: 'Dark', detail: '' },
+] as const
+
+const densities = [
+  { id: 'compact', label: 'Compact', detail: '26 px rows' },
+  { id: 'comfortable', label: 'Comfortable', detail: '32 px rows' },
+] as const
+
+/** Theme and density. */
+export function Appearance() {
+  const settings = useSettings()
+  if (settings === null) return null
+  return (
+    <>
+      <Section title="Theme">
+        <Choice
+          label="Theme"
+          options={themes}
+          value={settings.theme}
+          onChange={theme => save({ theme: theme as Settings['theme'] })}
+        />
+      </Section>
+      <Section title="Density">
+        <Choice
+          label="Density"
+          options={densities}
+          value={settings.density}
+          onChange={density => save({ density: density as Settings['density'] })}
+        />
+      </Section>
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import { Checkbox, Section, Select } from '#renderer/components/ui/index.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
+import type { EditorSettings } from '#shared/ipc/index.ts'
+import { EditorPreview } from './EditorPreview.tsx'
+import { Note } from './parts.tsx'
+import styles from './SettingsView.module.css'
+import { save } from './save.ts'
+
+const sizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
+
+/** How objects are shown as YAML. */
+export function EditorChoices() {
+  const editor = useSettings()?.editor
+  if (editor === undefined) return null
+  const choose = (change: Partial<EditorSettings>) => save({ editor: { ...editor, ...change } })
+  return (
+    <Section title="YAML editor">
+      <Note>These settings apply to all YAML views, including open ones.</Note>
+      <div className={styles.line}>
+        <Select
+          label="Font size"
+          value={String(editor.fontSize)}
+          options={[...new Set([...sizes, editor.fontSize])]
+            .sort((a, b) => a - b)
+            .map(size => ({ id: String(size), label: `${size} px` }))}
+          onChange={size => choose({ fontSize: Number(size) })}
+        />
+      </div>
+      <Checkbox isChecked={editor.wraps} onChange={wraps => choose({ wraps })}>
+        Wrap long lines
+      </Checkbox>
+      <Checkbox isChecked={editor.indentGuides} onChange={indentGuides => choose({ indentGuides })}>
+        Show indentation guides
+      </Checkbox>
+      <Checkbox
+        isChecked={editor.showsManagedFields}
+        onChange={showsManagedFields => choose({ showsManagedFields })}
+        description="Applies to objects that you open from now on. You can also show or hide these fields in each YAML view."
+      >
+        Show managedFields and the last-applied-configuration annotation
+      </Checkbox>
+      <EditorPreview editor={editor} />
+    </Section>
+  )
+}

@@ -1,0 +1,105 @@
+import { announceError, Button, Chip, copyText, Icon, Section } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
+import type { KubeconfigFile } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { Line, Lines, Note } from './parts.tsx'
+import styles from './SettingsView.module.css'
+
+/** The dialogs by which kubeconfigs are added. */
+export type AddDoor = 'path' | 'paste'
+
+const from = {
+  KUBECONFIG: 'from KUBECONFIG',
+  default: 'default location',
+  added: 'added',
+  pasted: 'pasted',
+} as const
+
+/** Every file that is read for contexts, and the paths that the user added. */
+export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) => void }) {
+  const files = useContextList()?.files ?? []
+  const added = useSettings()?.kubeconfigPaths ?? []
+  return (
+    <>
+      <div className={styles.buttons}>
+        <Button onPress={() => onDoor('path')}>
+          <Icon name="plus" /> Add kubeconfig
+        </Button>
+        <Button onPress={() => onDoor('paste')}>Paste kubeconfig</Button>
+      </div>
+      <Section title="Loaded files" aside={String(files.length)}>
+        <Note>
+          Gatehouse watches these files for changes. It writes to them only to save refreshed OIDC tokens.
+        </Note>
+        <Lines label="Loaded files">
+          {files.map(file => (
+            <FileLine key={file.path} file={file} />
+          ))}
+        </Lines>
+      </Section>
+      <Section title="Added paths" aside={String(added.length)}>
+        <Note>
+          {added.length === 0
+            ? 'No paths added. Gatehouse always loads the files listed in KUBECONFIG, or ~/.kube/config if KUBECONFIG is not set.'
+            : 'These paths are loaded in addition to KUBECONFIG. If a path is a folder, every kubeconfig in it is loaded.'}
+        </Note>
+        <Lines label="Added paths">
+          {added.map(path => (
+            <Line
+              key={path}
+              action={
+                <Button label={`Remove ${path}`} onPress={() => remove(path)}>
+                  Remove
+                </Button>
+              }
+            >
+              <code>{visibleText(path)}</code>
+            </Line>
+          ))}
+        </Lines>
+      </Section>
+    </>
+  )
+}
+
+function remove(path: string): void {
+  engine.call('contexts.removePath', { path }).catch(announceError)
+}
+
+function FileLine({ file }: { readonly file: KubeconfigFile }) {
+  return (
+    <Line
+      action={
+        <>
+          <Button look="quiet" label={`Copy ${file.path}`} onPress={() => void copyText(file.path, 'path')}>
+            <Icon name="copy" />
+          </Button>
+          {file.from === 'pasted' && (
+            <Button label={`Delete ${file.path}`} onPress={() => remove(file.path)}>
+              Delete
+            </Button>
+          )}
+        </>
+      }
+    >
+      <code>{visibleText(file.path)}</code>
+      <Chip>{from[file.from]}</Chip>
+      <FileState file={file} />
+    </Line>
+  )
+}
+
+function FileState({ file }: { readonly file: KubeconfigFile }) {
+  const { contexts, problem } = file
+  if (problem === undefined)
+    return <span className={styles.note}>{contexts === 1 ? '1 context' : `${contexts} contexts`}</span>
+  // Having no file at the default place is how most machines without a cluster look.
+  if (file.from === 'default' && problem.kind === 'gone')
+    return <span className={styles.note}>not found</span>
+  return (
+    <span className={styles.problem}>
+      <Chip meaning="bad">unreadable</Chip> {visibleText(problem.message)}
+    </span>
+  )
+}

@@ -1,0 +1,114 @@
+import { announce, announceError, Button, Section } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
+import type { Settings } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { Line, Lines, Note } from './parts.tsx'
+import styles from './SettingsView.module.css'
+import { StoredFiles } from './StoredFiles.tsx'
+import { save } from './save.ts'
+import { Transfer } from './Transfer.tsx'
+
+/** What is kept on this machine, how much it is, and how to be rid of it. */
+export function Storage() {
+  const settings = useSettings()
+  if (settings === null) return null
+  return (
+    <>
+      <Note>
+        Drafts and the change history are the only cluster content saved to disk. They contain no Secret
+        values. The Gatehouse log contains no credentials. Only you can read these files.
+      </Note>
+      <StoredFiles />
+      <Dumps />
+      <Remembered settings={settings} />
+      <Transfer settings={settings} />
+    </>
+  )
+}
+
+function Dumps() {
+  const dumps = useSnapshots() ?? []
+  const remove = (context: string) => engine.call('snapshots.remove', { context })
+  return (
+    <Section
+      title="Snapshots"
+      aside={String(dumps.length)}
+      actions={
+        dumps.length > 1 ? (
+          <Button
+            onPress={() => void Promise.all(dumps.map(({ context }) => remove(context))).catch(announceError)}
+          >
+            Remove all
+          </Button>
+        ) : undefined
+      }
+    >
+      <Note>Gatehouse saves only the paths of snapshots. It never copies or changes the snapshot files.</Note>
+      <Lines label="Snapshots">
+        {dumps.map(({ context, name, paths }) => (
+          <Line
+            key={context}
+            action={
+              <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(announceError)}>
+                Remove
+              </Button>
+            }
+          >
+            <strong className={styles.term}>{visibleText(name)}</strong>
+            <code>{visibleText(paths.join(', '))}</code>
+          </Line>
+        ))}
+      </Lines>
+    </Section>
+  )
+}
+
+/** What the settings remember besides choices, and an empty one of each. */
+function Remembered({ settings }: { readonly settings: Settings }) {
+  const kept: readonly {
+    readonly title: string
+    readonly count: number
+    readonly empty: Partial<Settings>
+  }[] = [
+    { title: 'Last opened times', count: count(settings.lastOpened), empty: { lastOpened: {} } },
+    {
+      title: 'Recently used namespaces',
+      count: count(settings.usedNamespaces),
+      empty: { usedNamespaces: {} },
+    },
+    { title: 'Manually added namespaces', count: count(settings.namespaces), empty: { namespaces: {} } },
+    { title: 'Context confirmations', count: settings.consents.length, empty: { consents: [] } },
+    { title: 'Pinned kinds', count: settings.pinned.length, empty: { pinned: [] } },
+  ]
+  return (
+    <Section title="Other saved data">
+      <Lines label="Other saved data">
+        {kept.map(({ title, count: many, empty }) => (
+          <Line
+            key={title}
+            action={
+              <Button
+                label={`Clear: ${title}`}
+                isDisabled={many === 0}
+                onPress={() => {
+                  save(empty)
+                  announce(`${title}: cleared`)
+                }}
+              >
+                Remove
+              </Button>
+            }
+          >
+            {title}
+            <span className={styles.note}>{many}</span>
+          </Line>
+        ))}
+      </Lines>
+    </Section>
+  )
+}
+
+function count(record: Readonly<Record<string, unknown>>): number {
+  return Object.keys(record).length
+}

@@ -1,0 +1,95 @@
+import { Select, TextField } from '#renderer/components/ui/index.ts'
+import type { PodContainer } from '#renderer/platform/live/index.ts'
+import type { DebugTarget } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Terminal.module.css'
+
+export interface DebugWish {
+  readonly image: string
+  readonly profile: DebugTarget['profile']
+  /** Container whose processes are seen; empty: none. */
+  readonly target: string
+  /** Of the pod on a node. */
+  readonly namespace: string
+  /** Words with spaces between; empty: what the image runs. */
+  readonly command: string
+}
+
+export interface DebugFieldsProps {
+  readonly wish: DebugWish
+  /** Null for a node. */
+  readonly containers: readonly PodContainer[] | null
+  readonly onChange: (part: Partial<DebugWish>) => void
+  readonly onSubmit: () => void
+}
+
+const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
+  general:
+    'Can trace processes (SYS_PTRACE). When debugging a node, can also access host processes and files.',
+  baseline: 'Complies with the baseline Pod Security Standard.',
+  restricted: 'Complies with the restricted Pod Security Standard: non-root, no capabilities.',
+  netadmin: 'Can configure and capture network traffic (NET_ADMIN, NET_RAW).',
+  sysadmin: 'Privileged, with full access to the node.',
+}
+
+/** What a debug container is made of. */
+export function DebugFields({ wish, containers, onChange, onSubmit }: DebugFieldsProps) {
+  return (
+    <div className={styles.fields}>
+      <TextField
+        label="Image"
+        value={wish.image}
+        isMono
+        autoFocus
+        description="An image with your debugging tools. Gatehouse remembers your choice."
+        onChange={image => onChange({ image })}
+        onSubmit={onSubmit}
+      />
+      <div>
+        <Select
+          label="Profile"
+          options={Object.entries(profiles).map(([id, detail]) => ({ id, label: id, detail }))}
+          value={wish.profile}
+          onChange={id => onChange({ profile: id as DebugWish['profile'] })}
+        />
+        <p className={styles.quiet}>{profiles[wish.profile]}</p>
+      </div>
+      {containers === null ? (
+        <TextField
+          label="Pod namespace"
+          value={wish.namespace}
+          isMono
+          onChange={namespace => onChange({ namespace })}
+          onSubmit={onSubmit}
+        />
+      ) : (
+        <div>
+          <Select
+            label="Target container"
+            options={[
+              ...containers.map(({ name, image }) => ({
+                id: name,
+                label: visibleText(name),
+                detail: visibleText(image),
+              })),
+              { id: none, label: 'none' },
+            ]}
+            value={wish.target === '' ? none : wish.target}
+            onChange={id => onChange({ target: id === none ? '' : id })}
+          />
+        </div>
+      )}
+      <TextField
+        label="Command"
+        value={wish.command}
+        isMono
+        placeholder="default command of the image"
+        onChange={command => onChange({ command })}
+        onSubmit={onSubmit}
+      />
+    </div>
+  )
+}
+
+/** No container has such a name. */
+const none = '/none'

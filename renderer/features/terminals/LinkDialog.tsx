@@ -1,0 +1,36 @@
+import { Button, CodeBlock, ConfirmDialog, copyText } from '#renderer/components/ui/index.ts'
+import styles from './Terminal.module.css'
+
+export interface LinkDialogProps {
+  readonly address: string
+  readonly onClose: () => void
+}
+
+/** Confirms a terminal link in a browser. The desktop app uses a native dialog instead. */
+export function LinkDialog({ address, onClose }: LinkDialogProps) {
+  const copy = () => {
+    void copyText(address, 'the address')
+    onClose()
+  }
+  const open = () => {
+    window.open(address, '_blank', 'noopener,noreferrer')
+    onClose()
+  }
+  return (
+    <ConfirmDialog
+      title="Open this link?"
+      onClose={onClose}
+      focusCancel
+      actions={<Button onPress={copy}>Copy link</Button>}
+      primary={{ text: 'Open link', onPress: open }}
+    >
+      <div className={styles.body}>
+        <p>
+          This link comes from a process in the cluster. The URL may differ from the link text in the
+          terminal. Check the URL before you open it.
+        </p>
+        <CodeBlock label="URL">{address}</CodeBlock>
+      </div>
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,69 @@
+import { announceError, Button, Icon, KeyHint } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { Terminal } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import styles from './Terminal.module.css'
+
+export interface TerminalTitleProps {
+  readonly terminal: Terminal
+  readonly size: { readonly columns: number; readonly rows: number }
+  readonly hasOutput: boolean
+  readonly onFind: () => void
+  readonly onReopen: () => void
+  readonly onClose: () => void
+}
+
+const kinds = { shell: 'Shell', attach: 'Attached', debug: 'Debug container', node: 'Debug shell' } as const
+
+/** Where the terminal leads: the context with its colour, the container, the command. */
+export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onClose }: TerminalTitleProps) {
+  const entry = useContextEntry(terminal.context)
+  const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
+  const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
+  return (
+    <header className={styles.title} data-context-colour={entry?.colour ?? 0}>
+      <span className={styles.context} title={entry?.name}>
+        {visibleText(entry?.label ?? terminal.context)}
+        {entry?.isProtected === true && (
+          <span className={styles.lock}>
+            <Icon name="lock" /> read-only
+          </span>
+        )}
+      </span>
+      <span className={styles.kind}>{kinds[kind]}</span>
+      <strong className={styles.place}>{visibleText(kind === 'node' ? node : `${namespace}/${pod}`)}</strong>
+      {kind !== 'node' && <span className={styles.container}>{visibleText(container)}</span>}
+      {command.length > 0 && (
+        <code className={styles.command} title={visibleText(command.join(' '))}>
+          {visibleText(command.join(' '))}
+        </code>
+      )}
+      {phase === 'connecting' && <span role="status">{visibleText(terminal.progress ?? 'connecting…')}</span>}
+      {phase === 'open' && kind !== 'shell' && !hasOutput && (
+        <span role="status">If you don't see a prompt, press Enter.</span>
+      )}
+      <span className="spacer" />
+      <span className={styles.leave}>
+        <KeyHint keys="Mod Shift ↑" /> to leave terminal
+      </span>
+      {isTty && <span className={styles.size}>{`${size.columns} × ${size.rows}`}</span>}
+      <Button look="quiet" label="Find in terminal" onPress={onFind}>
+        <Icon name="search" />
+      </Button>
+      {!isTty && phase === 'open' && (
+        <Button look="quiet" onPress={() => void endInput()}>
+          Close stdin
+        </Button>
+      )}
+      {terminal.canReopen && phase !== 'open' && phase !== 'connecting' && (
+        <Button look="quiet" onPress={onReopen}>
+          Reconnect
+        </Button>
+      )}
+      <Button look="quiet" label="Close terminal" onPress={onClose}>
+        <Icon name="close" />
+      </Button>
+    </header>
+  )
+}

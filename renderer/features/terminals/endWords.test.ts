@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import type { Terminal } from '#shared/ipc/index.ts'
+import { canConnectAgain, endWords } from './endWords.ts'
+
+const terminal: Terminal = {
+  id: '1',
+  context: 'c',
+  kind: 'shell',
+  namespace: 'shop',
+  pod: 'web-0',
+  container: 'web',
+  node: '',
+  command: ['sh'],
+  isTty: true,
+  phase: 'open',
+  startedAt: 0,
+  canReopen: true,
+}
+
+it('nothing ended while it goes on', () => {
+  expect(endWords(terminal)).toBeNull()
+  expect(endWords({ ...terminal, phase: 'connecting' })).toBeNull()
+})
+
+it.each([
+  [0, 'good', ''],
+  [1, 'warning', ''],
+  [127, 'warning', 'The command was not found.'],
+  [
+    137,
+    'warning',
+    'Killed (SIGKILL). The process ran out of memory, the Pod was deleted, or the process was killed manually.',
+  ],
+  [139, 'warning', 'Terminated by signal 11.'],
+  [255, 'warning', ''],
+])('exit code %i is said in words', (exitCode, meaning, detail) => {
+  expect(endWords({ ...terminal, phase: 'ended', exitCode })).toEqual({
+    meaning,
+    title: `Exited with code ${exitCode}.`,
+    detail,
+  })
+})
+
+it('of a lost connection nobody claims that the process ended', () => {
+  expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
+  expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
+})
+
+it('a terminal that protection ended is not called lost, and cannot be connected again', () => {
+  const reason = {
+    kind: 'invalid',
+    reason: 'ProtectedContext',
+    message: 'The context is now read-only.',
+  } as const
+  const ended = { ...terminal, phase: 'lost', canReopen: true, reason } as const
+  expect(endWords(ended)?.title).toBe('Gatehouse closed the terminal.')
+  expect(canConnectAgain(ended)).toBe(false)
+  expect(canConnectAgain({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
+})

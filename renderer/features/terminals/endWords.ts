@@ -1,0 +1,62 @@
+import type { Meaning, Terminal } from '#shared/ipc/index.ts'
+
+/** What is said of a terminal whose process is over. */
+export interface EndWords {
+  readonly meaning: Meaning
+  readonly title: string
+  readonly detail: string
+}
+
+/** Null while it goes on. */
+export function endWords(terminal: Terminal): EndWords | null {
+  const detail = terminal.reason?.message ?? ''
+  switch (terminal.phase) {
+    case 'connecting':
+    case 'open':
+      return null
+    case 'ended':
+      return { ...exitWords(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
+    case 'lost':
+      if (isProtected(terminal))
+        return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
+      return {
+        meaning: 'bad',
+        title: 'Connection lost.',
+        detail: detail === '' ? 'The process may still be running.' : detail,
+      }
+    case 'failed':
+      return { meaning: 'bad', title: 'Cannot open the terminal.', detail }
+  }
+}
+
+/** Whether *Connect again* can help: not in a context that is protected now. */
+export function canConnectAgain(terminal: Terminal): boolean {
+  return terminal.canReopen && !isProtected(terminal)
+}
+
+function isProtected({ reason }: Terminal): boolean {
+  return reason?.reason === 'ProtectedContext'
+}
+
+/** Exit codes in the words of shells: 128 and more are signals. */
+function exitWords(code: number | undefined): EndWords {
+  if (code === undefined) return { meaning: 'unknown', title: 'Exited with an unknown code.', detail: '' }
+  if (code === 0) return { meaning: 'good', title: 'Exited with code 0.', detail: '' }
+  return {
+    meaning: 'warning',
+    title: `Exited with code ${code}.`,
+    detail: codes[code] ?? signalWords(code),
+  }
+}
+
+const codes: Readonly<Record<number, string>> = {
+  126: 'The command is not executable.',
+  127: 'The command was not found.',
+  130: 'Interrupted (SIGINT), for example by Ctrl+C.',
+  137: 'Killed (SIGKILL). The process ran out of memory, the Pod was deleted, or the process was killed manually.',
+  143: 'Terminated (SIGTERM), for example because the Pod was deleted.',
+}
+
+function signalWords(code: number): string {
+  return code > 128 && code < 193 ? `Terminated by signal ${code - 128}.` : ''
+}

@@ -1,0 +1,175 @@
+import { useMemo, useState } from 'react'
+import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
+import { MetricsNote } from '#renderer/components/charts/MetricsNote.tsx'
+import { useLooked } from '#renderer/components/charts/useLooked.ts'
+import { filteredRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
+import { Banner, Chip, EmptyState, FilterField, Tabs, useLater } from '#renderer/components/ui/index.ts'
+import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
+import styles from '#renderer/components/view/SourceView.module.css'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { addressOf, navigate } from '#renderer/routing/index.ts'
+import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import {
+  allFigures,
+  namespaceColumns,
+  namespaceRows,
+  nodeColumns,
+  nodeRows,
+  podColumns,
+  podRows,
+  useFigures,
+} from './rows.ts'
+
+type Tab = 'nodes' | 'namespaces' | 'incomplete'
+
+const places = {
+  nodes: { group: '', version: 'v1', resource: 'nodes' },
+  namespaces: { group: '', version: 'v1', resource: 'namespaces' },
+  incomplete: { group: '', version: 'v1', resource: 'pods' },
+} as const
+
+/** What nodes and namespaces ask for, may use and use, live. */
+export function UsageView({ context }: { readonly context: ContextId }) {
+  const { value, error } = useLooked('usage.cluster', { context })
+  const isPatient = useLater(200)
+  if (value === null) {
+    if (error !== null)
+      return <EmptyState meaning="bad" title="Could not load usage" detail={error.message} />
+    return isPatient ? <EmptyState title="Loading usage…" /> : null
+  }
+  return (
+    <>
+      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
+      <Page context={context} usage={value} />
+    </>
+  )
+}
+
+interface PageProps {
+  readonly context: ContextId
+  readonly usage: ClusterUsage
+}
+
+function Page({ context, usage }: PageProps) {
+  const [tab, setTab] = useState<Tab>('nodes')
+  const name = useContextEntry(context)?.label ?? context
+  const { nodes, namespaces, incomplete, omitted } = usage
+  const items = [
+    { id: 'nodes', title: 'Nodes', count: nodes.length + omitted.nodes },
+    { id: 'namespaces', title: 'Namespaces', count: namespaces.length + omitted.namespaces },
+    {
+      id: 'incomplete',
+      title: 'Pods without requests or limits',
+      count: incomplete.length + omitted.incomplete,
+    },
+  ]
+  return (
+    <div className={styles.view}>
+      <h1 className="visually-hidden">{`Usage of ${name}`}</h1>
+      <div className={styles.top}>
+        <CapacityTotals usage={usage} />
+        <MetricsNote metrics={usage.metrics} />
+        <SourceNotes sources={usage.sources} />
+      </div>
+      <Tabs
+        label="Usage views"
+        items={items.map(({ id, title, count }) => ({
+          id,
+          title,
+          badge: <Chip>{count.toLocaleString()}</Chip>,
+        }))}
+        selected={tab}
+        onSelect={id => setTab(id as Tab)}
+      >
+        <UsageTable key={tab} context={context} usage={usage} tab={tab} />
+      </Tabs>
+    </div>
+  )
+}
+
+function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) {
+  const [filter, setFilter] = useState('')
+  const rows = useMemo(() => rowsOf(usage, tab), [usage, tab])
+  const shown = useMemo(() => filteredRows(rows, filter), [rows, filter])
+  const open = ({ namespace, name }: LocalRow) =>
+    navigate(addressOf.object(context, { resource: places[tab], namespace, name }))
+  const table = tables[tab]
+  return (
+    <div className={styles.part}>
+      <div className={styles.toolbar}>
+        <div className={styles.filter}>
+          <FilterField label={`Filter ${table.label}`} value={filter} onChange={setFilter} />
+        </div>
+        <p className={styles.quiet}>{table.hint}</p>
+      </div>
+      {shown.length === 0 ? (
+        <EmptyState {...emptyOf(tab, rows.length, usage)} />
+      ) : (
+        <LocalTable
+          label={table.title}
+          context={context}
+          columns={table.columns}
+          figures={table.figures}
+          rows={shown}
+          firstSort={table.sort}
+          onOpen={open}
+        />
+      )}
+    </div>
+  )
+}
+
+const byName = { column: 'Name', descending: false }
+
+const tables = {
+  nodes: {
+    ...{ title: 'Nodes', label: 'nodes', columns: nodeColumns, figures: allFigures, sort: byName },
+    hint: "Bars are relative to each node's allocatable resources. Limits can exceed 100%.",
+  },
+  namespaces: {
+    ...{ title: 'Namespaces', label: 'namespaces', columns: namespaceColumns, figures: allFigures },
+    sort: { column: 'Memory requests', descending: true },
+    hint: 'Request and limit bars are relative to the ResourceQuota of the namespace, if it has one.',
+  },
+  incomplete: {
+    ...{ title: 'Pods without requests or limits', label: 'Pods', columns: podColumns, figures: useFigures },
+    sort: { column: 'Memory', descending: true },
+    hint: 'These Pods have a container without a CPU request, a memory request or a memory limit.',
+  },
+} as const
+
+function rowsOf(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
+  switch (tab) {
+    case 'nodes':
+      return nodeRows(usage.nodes)
+    case 'namespaces':
+      return namespaceRows(usage.namespaces)
+    case 'incomplete':
+      return podRows(usage.incomplete)
+  }
+}
+
+function emptyOf(tab: Tab, all: number, { sources }: ClusterUsage) {
+  if (all > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }
+  const source = sources.find(({ kind }) => kind === (tab === 'nodes' ? 'Node' : 'Pod'))
+  if (source?.state === 'loading') return { title: 'Loading…' }
+  if (source?.state === 'unreadable')
+    return { title: 'Could not load this list', detail: source.error?.message, meaning: 'unknown' as const }
+  if (tab === 'incomplete') return completeness(source)
+  return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
+}
+
+/** Only of all pods as they are now can it be said that none lacks anything. */
+function completeness(source: OverviewSource | undefined) {
+  if (source === undefined || source.state === 'notServed')
+    return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }
+  const detail = 'Every container has CPU and memory requests and a memory limit.'
+  if (source.state === 'live' && source.error === null)
+    return { title: 'No Pods are missing requests or limits', detail, meaning: 'good' as const }
+  const title =
+    source.state === 'live'
+      ? 'No Pods are missing requests or limits among those that could be read'
+      : 'No Pods were missing requests or limits at the last update'
+  return { title, detail, meaning: 'unknown' as const }
+}

@@ -1,0 +1,37 @@
+import { useState } from 'react'
+import { announceError, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { DraftSummary } from '#shared/ipc/index.ts'
+
+export interface DiscardButtonProps {
+  readonly draft: DraftSummary
+  /** Nothing was typed, so that nothing can be lost. */
+  readonly isUntouched?: boolean
+}
+
+/** Discards a draft, after a question where work would go with it. */
+export function DiscardButton({ draft: { id, title }, isUntouched = false }: DiscardButtonProps) {
+  const [isAsking, setIsAsking] = useState(false)
+  const close = () => setIsAsking(false)
+  const discard = () => {
+    close()
+    engine.call('writes.discardDraft', { id }).catch(announceError)
+  }
+  return (
+    <>
+      <Button label={`Discard ${title}`} onPress={isUntouched ? discard : () => setIsAsking(true)}>
+        {isUntouched ? 'Discard' : 'Discard…'}
+      </Button>
+      {isAsking && (
+        <ConfirmDialog
+          title={`Discard ${title}?`}
+          onClose={close}
+          focusCancel
+          primary={{ text: 'Discard draft', onPress: discard }}
+        >
+          <p>Your edits will be lost. The cluster is not affected.</p>
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}

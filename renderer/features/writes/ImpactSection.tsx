@@ -1,0 +1,206 @@
+import type { ReactNode } from 'react'
+import { type Meaning, MeaningMark } from '#renderer/components/ui/index.ts'
+import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { Impact, ImpactCause, ImpactEffect, ImpactObject, Plan } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import styles from './ImpactSection.module.css'
+
+interface ImpactSectionProps {
+  readonly plan: Plan
+  /** Indexes of the steps that would be applied. */
+  readonly steps: Iterable<number>
+  /** Called when the user follows a link to an object. */
+  readonly onLeave?: () => void
+}
+
+interface Links {
+  readonly context: ContextId
+  readonly onLeave: (() => void) | undefined
+}
+
+const meanings = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
+const shownCauses = 3
+const shownLines = 4
+const shownExamples = 4
+
+/** What a plan would do to the rest of the cluster. Renders nothing for an unrelated change. */
+export function ImpactSection({ plan, steps, onLeave }: ImpactSectionProps): ReactNode {
+  // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
+  const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isProtected
+  const indexes = isReadOnly ? plan.steps.map(({ index }) => index) : [...steps]
+  const { value, error } = useStream(
+    'impact.ofPlan',
+    indexes.length === 0 ? null : { plan: plan.id, steps: indexes },
+  )
+  // The plan is gone once it is applied.
+  if (error?.reason === 'NoPlan') return null
+  if (error !== null)
+    return (
+      <section className={styles.impact} aria-label="Impact">
+        <Row meaning="unknown" headline="Impact unknown">
+          {error.message}
+        </Row>
+      </section>
+    )
+  if (value === null || value.state === 'none' || value.state === 'pending') return null
+  const { state, effects, gaps, assumptions } = value
+  const isEmpty = state === 'done' && effects.length === 0
+  const links = { context: plan.context, onLeave }
+  return (
+    <section className={styles.impact} aria-label="Impact">
+      <div role="status">
+        {state === 'running' && <Progress impact={value} />}
+        {effects.map(effect => (
+          <Effect key={effect.id} effect={effect} links={links} />
+        ))}
+        {isEmpty && gaps.length === 0 && <Row meaning={null} headline="No existing objects are affected" />}
+        {gaps.length > 0 && (
+          <Row
+            meaning="unknown"
+            headline={
+              isEmpty && assumptions.length > 0
+                ? 'No impact found, but the check is incomplete'
+                : 'Not checked'
+            }
+          >
+            <Lines lines={gaps} />
+          </Row>
+        )}
+      </div>
+      {state === 'done' && assumptions.length > 0 && (
+        <details className={styles.assumptions}>
+          <summary>{`Checked ${counted(value.checked, 'existing object')} · Assumptions`}</summary>
+          <Lines lines={assumptions} />
+        </details>
+      )}
+    </section>
+  )
+}
+
+function Progress({ impact: { checked, total } }: { readonly impact: Impact }): ReactNode {
+  return (
+    <Row meaning="unknown" headline="Checking impact…">
+      {total > 0 && (
+        <div className={styles.progress} aria-live="off">
+          <progress aria-label="Objects checked" value={checked} max={total} />
+          {`${checked.toLocaleString('en-US')} of ${counted(total, 'object')}`}
+        </div>
+      )}
+    </Row>
+  )
+}
+
+interface RowProps {
+  readonly meaning: Meaning | null
+  readonly headline: string
+  readonly children?: ReactNode
+}
+
+function Row({ meaning, headline, children }: RowProps): ReactNode {
+  return (
+    <div className={styles.row} data-meaning={meaning}>
+      <span className={styles.mark}>{meaning === null ? '–' : <MeaningMark meaning={meaning} />}</span>
+      <div>
+        <p className={styles.headline}>{headline}</p>
+        {children}
+      </div>
+    </div>
+  )
+}
+
+function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
+  const [shown, folded] = [lines.slice(0, shownLines), lines.slice(shownLines)].map(part =>
+    part.map(line => (
+      <p key={line} className={styles.cause}>
+        {line}
+      </p>
+    )),
+  )
+  return (
+    <>
+      {shown}
+      <More count={lines.length - shownLines}>{folded}</More>
+    </>
+  )
+}
+
+function More({
+  count,
+  noun,
+  children,
+}: {
+  readonly count: number
+  readonly noun?: string
+  readonly children: ReactNode
+}): ReactNode {
+  if (count <= 0) return null
+  return (
+    <details aria-live="off">
+      <summary>
+        {noun === undefined ? `${count.toLocaleString('en-US')} more` : counted(count, `more ${noun}`)}
+      </summary>
+      {children}
+    </details>
+  )
+}
+
+function Effect({ effect, links }: { readonly effect: ImpactEffect; readonly links: Links }): ReactNode {
+  const { severity, headline, causes, omittedCauses } = effect
+  const rows = causes.map(cause => (
+    <Cause key={`${cause.source} ${cause.message}`} cause={cause} links={links} />
+  ))
+  return (
+    <Row meaning={meanings[severity]} headline={headline}>
+      <div aria-live="off">
+        {rows.slice(0, shownCauses)}
+        <More count={causes.length + omittedCauses - shownCauses} noun="cause">
+          {rows.slice(shownCauses)}
+          {omittedCauses > 0 && <p>{`and ${omittedCauses.toLocaleString('en-US')} more`}</p>}
+        </More>
+      </div>
+    </Row>
+  )
+}
+
+function Cause({ cause, links }: { readonly cause: ImpactCause; readonly links: Links }): ReactNode {
+  const { source, message, count, examples } = cause
+  return (
+    <div className={styles.cause}>
+      <p>
+        <span className={styles.source}>{source}:</span> {message}
+      </p>
+      <Examples objects={examples.slice(0, shownExamples)} unlisted={0} links={links} />
+      <More count={count - shownExamples}>
+        <Examples objects={examples.slice(shownExamples)} unlisted={count - examples.length} links={links} />
+      </More>
+    </div>
+  )
+}
+
+interface ExamplesProps {
+  readonly objects: readonly ImpactObject[]
+  readonly unlisted: number
+  readonly links: Links
+}
+
+function Examples({ objects, unlisted, links }: ExamplesProps): ReactNode {
+  if (objects.length === 0) return null
+  return (
+    <ul className={styles.examples}>
+      {objects.map(({ kind, ref }) => {
+        const name = ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`
+        return (
+          <li key={`${kind} ${name}`}>
+            {kind}{' '}
+            <a href={addressOf.object(links.context, ref)} onClick={links.onLeave}>
+              {name}
+            </a>
+          </li>
+        )
+      })}
+      {unlisted > 0 && <li>{`and ${unlisted.toLocaleString('en-US')} more`}</li>}
+    </ul>
+  )
+}

@@ -1,0 +1,133 @@
+import { useEffect, useState } from 'react'
+import {
+  Age,
+  Button,
+  Checkbox,
+  Chip,
+  DockTable,
+  EmptyState,
+  FilterField,
+} from '#renderer/components/ui/index.ts'
+import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { JournalEntry } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { undo } from './RunResult.tsx'
+import styles from './Writes.module.css'
+
+const pageSize = 100
+const outcomes = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
+
+/** Everything that Gatehouse wrote, newest first, with the way back where there is one. */
+export function JournalView({ context }: { readonly context: ContextId }) {
+  const [search, setSearch] = useState('')
+  const [isEverywhere, setIsEverywhere] = useState(false)
+  const [from, setFrom] = useState(0)
+  const version = useStream('writes.journalVersion', {}).value
+  const asked = { search, context: isEverywhere ? '' : context, from, count: pageSize }
+  const { value, error, again } = useCall('writes.journal', asked)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new entry is the reason to ask again
+  useEffect(again, [version, again])
+  const total = value?.total ?? 0
+  return (
+    <div className={styles.view}>
+      <h1 className="visually-hidden">History</h1>
+      <div className={styles.bar}>
+        <div className={styles.search}>
+          <FilterField
+            label="Search history"
+            value={search}
+            onChange={text => {
+              setSearch(text)
+              setFrom(0)
+            }}
+          />
+        </div>
+        <Checkbox isChecked={isEverywhere} onChange={setIsEverywhere}>
+          All contexts
+        </Checkbox>
+        <span className="spacer" />
+        <Pages from={from} total={total} onGo={setFrom} />
+      </div>
+      {error !== null && (
+        <EmptyState meaning="bad" title="Could not load the change history" detail={error.message} />
+      )}
+      {value !== null && value.entries.length === 0 && (
+        <EmptyState
+          title={search === '' ? 'No changes yet' : 'No matching changes'}
+          detail="Changes that you apply with Gatehouse are listed here, with their result and the fields that changed."
+        />
+      )}
+      {value !== null && value.entries.length > 0 && (
+        <DockTable label="History" columns={['Age', 'Change', 'Context', 'Result', 'Fields']}>
+          {value.entries.map(entry => (
+            <Entry key={entry.id} entry={entry} />
+          ))}
+        </DockTable>
+      )}
+    </div>
+  )
+}
+
+function Pages({
+  from,
+  total,
+  onGo,
+}: {
+  readonly from: number
+  readonly total: number
+  readonly onGo: (from: number) => void
+}) {
+  if (total <= pageSize)
+    return <span className={styles.quiet}>{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
+  const end = Math.min(total, from + pageSize)
+  return (
+    <>
+      <Button isDisabled={from === 0} onPress={() => onGo(Math.max(0, from - pageSize))}>
+        Newer
+      </Button>
+      <span className={styles.quiet}>{`${from + 1} to ${end} of ${total}`}</span>
+      <Button isDisabled={end >= total} onPress={() => onGo(from + pageSize)}>
+        Older
+      </Button>
+    </>
+  )
+}
+
+function Entry({ entry }: { readonly entry: JournalEntry }) {
+  const { fields, ref } = entry
+  const label = useContextEntry(entry.context)?.label ?? entry.contextName
+  return (
+    <tbody>
+      <tr>
+        <td>
+          <Age since={entry.at} />
+        </td>
+        <td>
+          {ref === null ? entry.title : <a href={addressOf.object(entry.context, ref)}>{entry.title}</a>}
+        </td>
+        <td title={entry.contextName}>{label}</td>
+        <td>
+          <Chip meaning={outcomes[entry.outcome]}>{entry.outcome}</Chip>
+        </td>
+        <td className={styles.words}>
+          {fields.slice(0, 3).join(', ')}
+          {fields.length > 3 && ` and ${fields.length - 3} more`}
+        </td>
+        <td>
+          {entry.canUndo && (
+            <Button look="quiet" label={`Undo ${entry.title}`} onPress={() => void undo([entry.id])}>
+              Undo…
+            </Button>
+          )}
+        </td>
+      </tr>
+      {!entry.canUndo && (
+        <tr>
+          <td />
+          <td colSpan={5}>{entry.message || entry.noUndo}</td>
+        </tr>
+      )}
+    </tbody>
+  )
+}

@@ -1,0 +1,43 @@
+import { mergePatch, unifiedPatch } from '#renderer/components/diff/patch.ts'
+import { announce, Button, copyText, Icon, Menu } from '#renderer/components/ui/index.ts'
+import type { DiffRow } from '#shared/diff/index.ts'
+
+export interface PatchMenuProps {
+  readonly rows: readonly DiffRow[]
+  /** Name of the file in the patch. */
+  readonly file: string
+  /** Both versions, for a merge patch; null where there is none to be had. */
+  readonly versions: (() => readonly unknown[]) | null
+}
+
+/** Copies differences as a patch. */
+export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
+  const copyMergePatch = () => {
+    const [before, after] = versions?.() ?? []
+    if (before && after) void copyText(JSON.stringify(mergePatch(before, after)), 'the merge patch')
+    else announce('Cannot create a patch. Fix the YAML errors first.')
+  }
+  return (
+    <Menu
+      label="Copy as patch"
+      trigger={
+        <Button look="quiet">
+          Copy as patch <Icon name="chevronDown" />
+        </Button>
+      }
+      entries={[
+        {
+          id: 'diff',
+          label: 'Unified diff (git apply)',
+          run: () => void copyText(unifiedPatch(rows, file), 'the patch'),
+        },
+        {
+          id: 'merge',
+          label: 'Merge patch (kubectl patch)',
+          isDisabled: versions === null,
+          run: copyMergePatch,
+        },
+      ]}
+    />
+  )
+}

@@ -1,0 +1,111 @@
+import { useEffect, useState } from 'react'
+import { Banner, Button, ConfirmDialog } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import { errorBody } from '#shared/errors/index.ts'
+import type { Plan } from '#shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { PlanReview } from './PlanReview.tsx'
+import type { OpenDraft } from './useDraft.ts'
+import styles from './Writes.module.css'
+
+export interface RecreationProps {
+  readonly context: ContextId
+  readonly plan: Plan
+  readonly open: OpenDraft
+  /** Asks what creating the draft anew would do, and shows that. */
+  readonly onCreate: () => void
+  /** It was decided, and is under way until the object is gone. */
+  readonly onClose: () => void
+}
+
+/**
+ * What it means to delete an object and create it anew, which is the only way past a field that cannot be changed. The
+ * deletion is reviewed like any other; once the object is gone, so is the creation. Neither follows without a press.
+ */
+export function Recreation({ context, plan, open, onCreate, onClose }: RecreationProps) {
+  const [deletion, setDeletion] = useState<Plan | null>(null)
+  const [isSent, setIsSent] = useState(false)
+  const [error, setError] = useState<string | null>(null)
+  const { isPossible, doubt } = useCreation(context, open)
+  const isGone = open.draft?.liveState === 'gone'
+  const step = plan.steps.find(({ immutable }) => immutable.length > 0)
+  useEffect(() => {
+    if (!isSent || !isGone) return
+    onCreate()
+    onClose()
+  }, [isSent, isGone, onCreate, onClose])
+  if (isSent)
+    return (
+      <Banner meaning="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
+        Waiting for the object to be deleted. You will then review the draft as a new object.
+      </Banner>
+    )
+  if (deletion !== null)
+    return (
+      <PlanReview
+        key={deletion.id}
+        plan={deletion}
+        onClose={() => setDeletion(null)}
+        onSent={() => setIsSent(true)}
+      />
+    )
+  const { ref } = step ?? { ref: null }
+  return (
+    <ConfirmDialog
+      title={`Delete and recreate ${ref?.name ?? 'the object'}`}
+      onClose={onClose}
+      primary={{
+        text: 'Review deletion',
+        isDisabled: ref === null || !isPossible,
+        onPress: () => {
+          if (ref !== null)
+            deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
+        },
+      }}
+    >
+      <div className={styles.detail}>
+        {doubt !== null && <Banner meaning="bad">{doubt}</Banner>}
+        {error !== null && <Banner meaning="bad">{error}</Banner>}
+        <p>
+          {`To change immutable fields (${(step?.immutable ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
+        </p>
+        <ol className={styles.stages}>
+          <li>Review and confirm the deletion of the object and its dependents.</li>
+          <li>Review and apply the draft as a new object. Expect downtime between the two steps.</li>
+        </ol>
+        <p>The object's status, UID and revision history will be lost. Your draft is kept.</p>
+      </div>
+    </ConfirmDialog>
+  )
+}
+
+/**
+ * Whether the draft could be created, asked before anything is deleted. A server validates and admits an object
+ * before it finds its name taken, so that this refusal is the good answer.
+ */
+function useCreation(context: ContextId, open: OpenDraft) {
+  const [text] = useState(open.text)
+  const { value, error } = useCall('writes.plan', {
+    ...{ context, text, draft: open.draft?.id ?? null, namespace: '', leave: [] },
+    method: { type: 'create' },
+    fieldValidation: 'Strict',
+  })
+  const problem = error ?? value?.steps[0]?.problem
+  if (problem === undefined || problem.reason === 'AlreadyExists')
+    return { isPossible: value !== null, doubt: null }
+  // Addresses, ports and quota may be held by the old object itself.
+  const isPossible = /already allocated|exceeded quota/.test(problem.message)
+  const words = isPossible
+    ? 'The new object may be accepted after the old object is deleted, but its dry run failed'
+    : 'Fix the draft before deleting the object. The dry run of the new object failed'
+  return { isPossible, doubt: `${words}: ${problem.message}` }
+}
+
+function deletionOf(context: ContextId, ref: ObjectRef): Promise<Plan> {
+  return engine.call('operations.plan', {
+    context,
+    targets: [ref],
+    operation: { type: 'delete', propagation: 'Foreground', grace: -1, preconditions: 'uid' },
+  })
+}

@@ -1,0 +1,52 @@
+import { openReview } from '#renderer/components/panels/review.ts'
+import { announceError, Button, Chip } from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { addressOf } from '#renderer/routing/index.ts'
+import type { Plan, Run, RunStep } from '#shared/ipc/index.ts'
+import { visibleText } from '#shared/kube/index.ts'
+import { RunAnswer } from './RunAnswer.tsx'
+import styles from './Writes.module.css'
+import { phaseWords, problemText } from './words.ts'
+
+/** What came of one request, and the way back. */
+export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
+  const { text, meaning } = phaseWords[step.phase]
+  const { entry, ref } = step
+  return (
+    <li className={styles.result}>
+      <Chip meaning={meaning}>{text}</Chip>
+      <div className={styles.resultText}>
+        {ref === null ? (
+          visibleText(step.title)
+        ) : (
+          <a href={addressOf.object(run.context, ref)}>{visibleText(step.title)}</a>
+        )}
+        {step.note !== undefined && <p className={styles.quiet}>{visibleText(step.note)}</p>}
+        {step.error !== undefined && <p className={styles.bad}>{visibleText(problemText(step.error))}</p>}
+        {step.warnings.map(warning => (
+          <p key={warning} className={styles.quiet}>{`Warning: ${visibleText(warning)}`}</p>
+        ))}
+        <RunAnswer run={run.id} step={step} />
+      </div>
+      {entry !== undefined && step.phase === 'done' && (
+        <Button look="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entry])}>
+          Undo…
+        </Button>
+      )}
+    </li>
+  )
+}
+
+/** The inverse of writes, reviewed like any other. */
+export function undo(entries: readonly string[]): Promise<void> {
+  return review(engine.call('writes.undo', { entries: [...entries] }))
+}
+
+/** Shows a plan once it is made, or says why there is none. */
+export async function review(plan: Promise<Plan>): Promise<void> {
+  try {
+    openReview(await plan)
+  } catch (error) {
+    announceError(error)
+  }
+}

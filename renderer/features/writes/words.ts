@@ -1,0 +1,66 @@
+import type { Meaning } from '#renderer/components/ui/index.ts'
+import { podResults } from '#shared/admission/trace/headline.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
+
+/** Who made a change, as it stands behind it. */
+export function causeText({ by, text }: ChangeCause): string {
+  if (by === 'mine') return 'you'
+  return by === 'other' ? `other field manager: ${text}` : text
+}
+
+/** The start of a value, with its line breaks and indentation. The diff shows the whole value. */
+export function excerpt(value: string): string {
+  const lines = value.trimEnd().split('\n')
+  const shown = lines.slice(0, 8).map(line => (line.length > 80 ? `${line.slice(0, 80)}…` : line))
+  return [...shown, ...(lines.length > 8 ? ['…'] : [])].join('\n') || '""'
+}
+
+/** A value within a sentence; the diff has all of it. */
+function briefly(value: string): string {
+  const line = value.trim().replaceAll(/\s+/g, ' ')
+  return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
+}
+
+/** One side of a conflict. */
+export function sideText(value: string | undefined): string {
+  return value === undefined ? 'not set' : briefly(value)
+}
+
+export const phaseWords: Readonly<
+  Record<StepPhase, { readonly text: string; readonly meaning: Meaning | undefined }>
+> = {
+  waiting: { text: 'pending', meaning: undefined },
+  sending: { text: 'in progress', meaning: undefined },
+  done: { text: 'done', meaning: 'good' },
+  unchanged: { text: 'unchanged', meaning: undefined },
+  failed: { text: 'failed', meaning: 'bad' },
+  held: { text: 'blocked', meaning: 'warning' },
+  unknown: { text: 'result unknown', meaning: 'unknown' },
+  skipped: { text: 'skipped', meaning: undefined },
+}
+
+/** What is wrong, with its causes where the sentence has them not in it already. */
+export function problemText({ message, causes = [] }: AppErrorBody): string {
+  return [message, ...causes.filter(cause => !message.includes(cause))].join(' ')
+}
+
+/** What the dry run says of a step, in a word or two. */
+export function stepState(
+  step: PlanStep,
+  held: ReadonlyMap<number, PlanStep> = new Map(),
+): { readonly text: string; readonly meaning: Meaning | undefined } {
+  if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
+  if (step.problem !== undefined) return { text: 'rejected', meaning: 'bad' }
+  if (held.has(step.index)) return { text: 'blocked', meaning: 'warning' }
+  const outlook = step.pods?.outlook ?? 'allowed'
+  if (outlook === 'denied') return { text: podResults.denied.label, meaning: 'bad' }
+  if (step.conflicts.length > 0) return { text: 'takes ownership', meaning: 'warning' }
+  if (!step.isPreviewed && step.after.length > 0) return { text: 'has dependencies', meaning: undefined }
+  if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
+  if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
+  if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }
+  if (step.warnings.length > 0) return { text: 'warnings', meaning: 'warning' }
+  if (outlook !== 'allowed') return { text: `accepted · ${podResults[outlook].label}`, meaning: 'unknown' }
+  return { text: 'accepted', meaning: 'good' }
+}

@@ -1,0 +1,93 @@
+import { currentSettings } from '#renderer/platform/live/index.ts'
+import { hasMod, type KeyPress, shortcutKey } from './keyEvents.ts'
+import { type ActionId, type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
+
+/** Keys by action, in place of those it comes with: the settings' own form. */
+export type ChosenKeys = Readonly<Record<string, readonly Chord[]>>
+
+const all = shortcutGroups.flatMap(group => group.shortcuts)
+
+/** The keys of an action as they are now. */
+export function keysOf({ id, keys }: Shortcut, chosen: ChosenKeys): readonly Chord[] {
+  return id !== null && Object.hasOwn(chosen, id) ? (chosen[id] ?? keys) : keys
+}
+
+/** The action that a key press is bound to, with the user's overrides applied. */
+export function actionOf(
+  event: Partial<KeyPress>,
+  chosen: ChosenKeys = currentSettings()?.shortcuts ?? {},
+): ActionId | null {
+  const recorded = chordOf(event)
+  if (recorded === null) return null
+  // Overrides are recorded by physical key. Defaults follow the layout, so Mod K is the K key on Dvorak.
+  const typed = recorded.replace(/(?<=^Mod (Shift )?).$/, () => shortcutKey(event).toUpperCase())
+  const bound = (isDefault: boolean, chord: Chord) =>
+    all.find(
+      shortcut =>
+        shortcut.id !== null &&
+        keysOf(shortcut, chosen).some(key => key === chord && shortcut.keys.includes(key) === isDefault),
+    )
+  return ((bound(false, recorded) ?? bound(true, typed))?.id ?? null) as ActionId | null
+}
+
+/**
+ * What a key handler switches on: the action ID if the key is bound to one, else the key's name, such as
+ * `ArrowDown`. Empty for an unbound key with Ctrl, Alt or Command.
+ */
+export function commandOf(event: Partial<KeyPress>): string {
+  return actionOf(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))
+}
+
+/** Maps each overridden default key to the key that hints show instead; empty for none. */
+export function shownKeysOf(chosen: ChosenKeys): ReadonlyMap<Chord, Chord> {
+  const moved = all.filter(({ id }) => id !== null && Object.hasOwn(chosen, id))
+  return new Map(
+    moved.flatMap(shortcut => {
+      const present = keysOf(shortcut, chosen)
+      return shortcut.keys.filter(key => !present.includes(key)).map(key => [key, present[0] ?? ''] as const)
+    }),
+  )
+}
+
+/** The action that has a key already; null when it is free for `id`. */
+export function holderOf(chord: Chord, id: string, chosen: ChosenKeys): Shortcut | null {
+  return all.find(other => other.id !== id && keysOf(other, chosen).some(key => covers(key, chord))) ?? null
+}
+
+/** `Mod 1 … 9` covers nine chords. */
+function covers(key: Chord, chord: Chord): boolean {
+  const range = /^(.*?)(\d) … (\d)$/.exec(key)
+  if (range === null) return key === chord
+  const [, prefix = '', first = '', last = ''] = range
+  const digit = chord.slice(prefix.length)
+  return chord.startsWith(prefix) && /^\d$/.test(digit) && digit >= first && digit <= last
+}
+
+/** Chords that browsers and systems keep to themselves: they would never arrive. */
+export function isReserved(chord: Chord): boolean {
+  return /^Mod (Shift )?[TNWQ]$|^(Mod )?F\d+$|^(Shift )?Tab$/.test(chord)
+}
+
+const named: Readonly<Record<string, string>> = {
+  Escape: 'Esc',
+  ' ': 'Space',
+  ArrowDown: '↓',
+  ArrowUp: '↑',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+}
+
+/** The chord of a key event; null while only modifiers are held, and for Control chords on macOS. */
+export function chordOf(event: Partial<KeyPress>): Chord | null {
+  const { key = '', code = '' } = event
+  if (['Control', 'Shift', 'Alt', 'Meta', 'AltGraph', 'Dead', 'Unidentified', 'CapsLock'].includes(key))
+    return null
+  const isMod = hasMod(event)
+  if (event.ctrlKey && !isMod) return null
+  const isPlain = key.length === 1 && key !== ' '
+  // With Alt a Mac types another character: the place of the key says which one is meant.
+  const letter = /^Key([A-Z])$/.exec(code)?.[1]
+  const text = isPlain ? (isMod || event.altKey ? (letter ?? key.toUpperCase()) : key) : (named[key] ?? key)
+  const hasShift = event.shiftKey && (!isPlain || isMod || event.altKey)
+  return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', text].filter(Boolean).join(' ')
+}

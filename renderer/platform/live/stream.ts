@@ -1,0 +1,78 @@
+import { createContext, use, useEffect, useMemo, useRef, useState } from 'react'
+import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { Contract, ParamsOf, StreamName, UpdateOf, ValueOf } from '#shared/ipc/index.ts'
+
+/** Latest value of a stream. `null` before the first one came. */
+export interface StreamState<Value> {
+  readonly value: Value | null
+  /** Why the stream ended; the last value stays. */
+  readonly error: AppErrorBody | null
+}
+
+const nothingYet = { value: null, params: null, error: null }
+
+/** Whether the view around is the one on screen. Streams of others come once a second. */
+export const ViewActiveContext = createContext(true)
+
+export function useIsViewActive(): boolean {
+  return use(ViewActiveContext)
+}
+
+/**
+ * Subscribes to a stream while the component is mounted. `null` params open nothing. When the params
+ * change (compared as JSON), the stream is reopened and its value is cleared.
+ *
+ * @param options.updateWith the param that is sent as a stream update instead, which keeps the stream
+ * open and keeps the last value until the next one arrives
+ * @returns also the params that the value was computed for
+ */
+export function useStream<S extends StreamName>(
+  name: S,
+  params: ParamsOf<Contract[S]> | null,
+  { updateWith }: { readonly updateWith?: keyof ParamsOf<Contract[S]> & string } = {},
+): StreamState<ValueOf<Contract[S]>> & { readonly params: ParamsOf<Contract[S]> | null } {
+  const json = JSON.stringify(params)
+  const fixed =
+    updateWith === undefined ? json : JSON.stringify({ ...(params as object), [updateWith]: null })
+  const key = params === null ? null : `${name} ${fixed}`
+  const stable = useStable(json, params)
+  const isActive = useIsViewActive()
+  const opened = useRef<OpenedStream<UpdateOf<Contract[S]>> | null>(null)
+  const sent = useRef(stable)
+  const [state, setState] = useState<
+    StreamState<ValueOf<Contract[S]>> & { readonly key: string | null; readonly params: typeof params }
+  >({ key, ...nothingYet })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the params that reopen the stream
+  useEffect(() => {
+    if (key === null || stable === null) return
+    sent.current = stable
+    const stream = engine.openStream(name, stable, {
+      value: (value, isOutdated) => {
+        if (!isOutdated) setState({ key, value, params: sent.current, error: null })
+      },
+      end: error => {
+        if (error !== undefined) setState(last => ({ ...(last.key === key ? last : nothingYet), key, error }))
+      },
+    })
+    opened.current = stream
+    return () => {
+      opened.current = null
+      stream.close()
+    }
+  }, [name, key])
+  useEffect(() => {
+    if (updateWith === undefined || stable === null || sent.current === stable) return
+    sent.current = stable
+    const update = stable[updateWith] as UpdateOf<Contract[S]>
+    opened.current?.update(update, { [updateWith]: update })
+  }, [stable, updateWith])
+  useEffect(() => opened.current?.setBackground(!isActive))
+  return state.key === key ? state : nothingYet
+}
+
+/** The first of several values with an equal key, so that it can stand in dependencies. */
+export function useStable<T>(key: string | null, value: T): T {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the value
+  return useMemo(() => value, [key])
+}

@@ -1,0 +1,142 @@
+import type { ObjectPath } from '#shared/apiserver/request/types.ts'
+import { childrenOf, type Expr, MapValue, type Observed } from '#shared/cel/index.ts'
+import type { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
+import { at, textAt } from '#shared/kube/index.ts'
+
+/** A path in which null stands for a computed key. Computed keys are left out because they may be secret. */
+type Path = readonly (string | number | null)[]
+/** The paths that each macro variable stands for. */
+type Scope = ReadonlyMap<string, readonly Path[]>
+
+const maxPaths = 8
+/** Variables can refer to each other, so the work is bounded. */
+const maxVisits = 5000
+const topScope: Scope = new Map([['object', [[]]]])
+
+interface Evaluation {
+  readonly object: unknown
+  readonly variables: DeclaredVariables
+  readonly trace: ReadonlyMap<number, Observed>
+}
+
+/** The fields of `object` that the given operands of an evaluated expression read. A field may not exist. */
+export function accessedFields(
+  root: Expr,
+  operands: readonly Expr[],
+  evaluation: Evaluation,
+): readonly ObjectPath[] {
+  const paths = new FieldFinder(evaluation)
+    .find(root, new Set(operands), topScope)
+    .map(path => (path.includes(null) ? path.slice(0, path.indexOf(null)) : path) as ObjectPath)
+  const unique = [...new Map(paths.map(path => [JSON.stringify(path), path])).values()].slice(0, maxPaths)
+  const isAncestor = (path: ObjectPath): boolean =>
+    unique.some(other => other.length > path.length && path.every((key, index) => other[index] === key))
+  return unique.filter(path => path.length > 0 && !isAncestor(path))
+}
+
+class FieldFinder {
+  readonly #evaluation: Evaluation
+  #visits = 0
+
+  constructor(evaluation: Evaluation) {
+    this.#evaluation = evaluation
+  }
+
+  find(expr: Expr, operands: ReadonlySet<Expr>, scope: Scope): readonly Path[] {
+    if (operands.has(expr)) return this.#accesses(expr, scope)
+    if (expr.kind !== 'comprehension')
+      return childrenOf(expr).flatMap(child => this.find(child, operands, scope))
+    const inner = new Map(scope)
+      .set(expr.variable, [])
+      .set(expr.second ?? expr.variable, this.#element(expr, scope))
+    return [...this.find(expr.range, operands, scope), ...this.find(expr.step, operands, inner)]
+  }
+
+  /** Every field that an expression reads. */
+  #accesses(expr: Expr, scope: Scope): readonly Path[] {
+    const own = this.#paths(expr, scope)
+    if (own.length > 0 || this.#visits > maxVisits) return own
+    const variable = this.#variable(expr)
+    if (variable !== undefined) return this.#accesses(variable, topScope)
+    const children = expr.kind === 'comprehension' ? [expr.range] : childrenOf(expr)
+    return children.flatMap(child => this.#accesses(child, scope))
+  }
+
+  /** The fields that the value of an expression comes from. A concatenation has several. */
+  #paths(expr: Expr, scope: Scope): readonly Path[] {
+    if (++this.#visits > maxVisits) return []
+    const variable = this.#variable(expr)
+    if (variable !== undefined) return this.#paths(variable, topScope)
+    const of = (...operands: readonly (Expr | null | undefined)[]): readonly Path[] =>
+      operands.flatMap(operand => (operand ? this.#paths(operand, scope) : [])).slice(0, maxPaths)
+    if (expr.kind === 'ident') return scope.get(expr.name) ?? []
+    if (expr.kind === 'select') return of(expr.operand).map(path => [...path, expr.field])
+    if (expr.kind === 'comprehension') return expr.macro === 'filter' ? of(expr.range) : []
+    if (expr.kind !== 'call') return []
+    const [first, second, third] = expr.args
+    switch (expr.name) {
+      case '_[_]':
+      case '_[?_]':
+      case '_?._':
+        return of(first).map(path => [
+          ...path,
+          second?.kind === 'ident' ? loopKey(path, of(second)) : literalKey(second),
+        ])
+      case '_+_':
+        return of(first, second)
+      case '_?_:_':
+        return of(second, third)
+      case 'orValue':
+      case 'value':
+        return of(expr.target)
+      default:
+        return []
+    }
+  }
+
+  #variable(expr: Expr): Expr | undefined {
+    const isVariable =
+      expr.kind === 'select' && expr.operand.kind === 'ident' && expr.operand.name === 'variables'
+    return isVariable ? this.#evaluation.variables.find(expr.field)?.expr : undefined
+  }
+
+  /** The element at which a macro stopped. In a filtered or concatenated list, it is found by its name. */
+  #element(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
+    const { object, trace } = this.#evaluation
+    const element = trace.get(macro.id)?.element
+    if (element === undefined) return []
+    const ranges = this.#paths(macro.range, scope)
+    const { at: key, value } = element
+    if (typeof key === 'string') return ranges.map(range => [...range, key])
+    const name = value instanceof MapValue ? value.get('name') : undefined
+    const isDirect = macro.range.kind === 'select' && this.#variable(macro.range) === undefined
+    return ranges.flatMap((range): readonly Path[] => {
+      if (isDirect) return [[...range, Number(key)]]
+      const list = valueAtPath(object, range)
+      if (!Array.isArray(list)) return []
+      if (typeof name !== 'string') return [[...range, null]]
+      const index = list.findIndex(item => textAt(item, 'name') === name)
+      return index < 0 ? [] : [[...range, index]]
+    })
+  }
+}
+
+function literalKey(expr: Expr | undefined): string | number | null {
+  if (expr?.kind !== 'literal') return null
+  const { literal } = expr
+  if (literal.type === 'string') return literal.value
+  return literal.type === 'int' ? Number(literal.value) : null
+}
+
+/** The key in `map[key]`, where `key` is the variable of a macro over the same map. */
+function loopKey(map: Path, [element = []]: readonly Path[]): string | number | null {
+  const isEntry = element.length === map.length + 1 && map.every((key, index) => element[index] === key)
+  return isEntry ? (element.at(-1) ?? null) : null
+}
+
+function valueAtPath(object: unknown, path: Path): unknown {
+  return path.reduce<unknown>(
+    (value, key) => (Array.isArray(value) ? value[Number(key ?? -1)] : at(value, String(key))),
+    object,
+  )
+}

@@ -1,0 +1,94 @@
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import type { Certificate } from '#shared/admission/model/certificates.ts'
+import { readClient } from '#shared/admission/model/webhooks.ts'
+import {
+  type Fields,
+  fieldsOf,
+  type KubeObject,
+  type ObjectRef,
+  type SourceNote,
+  stringOf,
+} from '#shared/kube/index.ts'
+import { callPathOf } from './callPath.ts'
+import { type Callee, problemsOfBundle, problemsOfPath } from './webhookFindings.ts'
+import {
+  certificateVerdict,
+  endpointVerdict,
+  type Verdict,
+  type WebhookSnapshot,
+} from './webhookInventory.ts'
+
+/** A conversion webhook or an aggregated API. The API server calls both like an admission webhook. */
+export interface Backend {
+  /** Has `service` or `url`, and `caBundle`. */
+  readonly clientConfig: Fields
+  readonly skipsVerification: boolean
+  /** cert-manager is asked to inject the CA bundle. */
+  readonly isInjected: boolean
+  /** The object was never stored in a cluster, so its CA bundle may be added later. */
+  readonly isManifest: boolean
+}
+
+export interface BackendHealth {
+  readonly address: string
+  readonly endpoint: Verdict
+  readonly certificate: Verdict
+  readonly certificates: readonly Certificate[]
+  readonly problems: readonly EntryFinding[]
+}
+
+/** Checks the configuration and the endpoints. It does not call the backend. */
+export function backendHealth(
+  { clientConfig, skipsVerification, isInjected, isManifest }: Backend,
+  sources: Omit<WebhookSnapshot, 'configurations' | 'namespaces'>,
+): BackendHealth {
+  const callee: Callee = {
+    client: readClient(clientConfig),
+    caInjector: isInjected ? 'cert-manager' : '',
+    failurePolicy: { value: 'Fail', given: true },
+    reviewVersions: { value: ['v1'], given: true },
+    consequence: 'Requests that need it fail.',
+  }
+  const caBundle = stringOf(clientConfig.caBundle).trim()
+  const bundle = caBundle === '' ? null : sources.decode(caBundle)
+  const canBeFilled = sources.served.isPartial === true && isManifest
+  const path = callPathOf(callee, sources)
+  return {
+    address: path.address,
+    endpoint: endpointVerdict(path),
+    certificate: skipsVerification
+      ? { meaning: 'warning', label: 'not verified' }
+      : certificateVerdict(callee, bundle, sources.now, canBeFilled),
+    certificates: bundle?.certificates ?? [],
+    problems: [
+      ...problemsOfPath(callee, path),
+      ...(skipsVerification ? [] : problemsOfBundle(callee, bundle, sources.now, canBeFilled)),
+    ],
+  }
+}
+
+/** @param client a webhook's `clientConfig`, or the spec of an APIService */
+export function backendOf({ metadata }: KubeObject, client: Fields): Backend {
+  const { service = null, url = null, caBundle = null } = client
+  return {
+    clientConfig: { service, url, caBundle },
+    skipsVerification: client.insecureSkipTLSVerify === true,
+    isInjected: Object.keys(fieldsOf(metadata.annotations)).some(key =>
+      key.startsWith('cert-manager.io/inject-'),
+    ),
+    isManifest: metadata.creationTimestamp === undefined,
+  }
+}
+
+export interface BackendEntry extends BackendHealth {
+  readonly type: 'Conversion webhook' | 'APIService'
+  /** The CRD or the APIService. */
+  readonly ref: ObjectRef
+  /** The message of an APIService's Available condition if it is False. */
+  readonly unavailable: string | null
+}
+
+export interface BackendInventory {
+  readonly sources: readonly SourceNote[]
+  readonly backends: readonly BackendEntry[]
+}

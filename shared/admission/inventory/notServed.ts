@@ -1,0 +1,82 @@
+import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { isCustomGroup, type Served } from '#shared/apiserver/request/served.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+
+/**
+ * Kinds and versions that rules name and the server does not offer. Under `Equivalent` a version
+ * that is not served still acts for a custom resource whose definition lists it, so such groups
+ * are only judged under `Exact`.
+ */
+export function notServedProblem(
+  rules: readonly Rule[],
+  matchPolicy: string,
+  served: Served,
+): EntryFinding | null {
+  if (served.resources.length === 0 || served.isPartial) return null
+  const missing = new Set<string>()
+  // Groups that are not installed at all: ordinary beside rules that do act.
+  const absent = new Set<string>()
+  let live = 0
+  for (const rule of rules) {
+    for (const group of rule.apiGroups) {
+      for (const resource of rule.resources) {
+        const dead = deadVersions(rule, group, resource, matchPolicy, served)
+        if (dead.length < rule.apiVersions.length) live += 1
+        if (dead.length > 0 && !servesGroup(group, served)) absent.add(group)
+        else
+          for (const version of dead)
+            missing.add(`${group === '' ? version : `${group}/${version}`} ${resource}`)
+      }
+    }
+  }
+  if (live === 0 && absent.size > 0) for (const group of absent) missing.add(`API group ${group}`)
+  if (missing.size === 0) return null
+  const names = namesInWords([...missing])
+  return live === 0
+    ? entryFinding(
+        'rules-not-served',
+        'never matches',
+        `The API server does not serve ${names}. No request can match.`,
+        { title: 'Rules list only resources that are not served', matchesNothing: true },
+      )
+    : entryFinding(
+        'rules-not-served',
+        'not served',
+        `The API server does not serve ${names}. Those rules never match.`,
+        { title: 'Some rules list resources that are not served' },
+      )
+}
+
+function servesGroup(group: string, served: Served): boolean {
+  return served.resources.some(kind => kind.group === group)
+}
+
+function deadVersions(
+  rule: Rule,
+  group: string,
+  resource: string,
+  matchPolicy: string,
+  served: Served,
+): readonly string[] {
+  if (group === '*' || served.failedGroups.has(group)) return []
+  const [main = '', sub = ''] = resource.split('/')
+  const kinds = served.resources.filter(
+    kind => kind.group === group && resourceMatches(main, kind.resource, '') && offersSubresource(kind, sub),
+  )
+  if (kinds.length === 0) return rule.apiVersions
+  if (matchPolicy !== 'Exact' && isCustomGroup(group)) return []
+  return rule.apiVersions.filter(version => version !== '*' && !kinds.some(kind => kind.version === version))
+}
+
+// Subresources that discovery of aggregated or custom kinds leaves out are not held against a rule.
+function offersSubresource(kind: ResourceInfo, sub: string): boolean {
+  return (
+    sub === '' ||
+    sub === '*' ||
+    kind.subresources.length === 0 ||
+    kind.subresources.some(each => each.name === sub)
+  )
+}

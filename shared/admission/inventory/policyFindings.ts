@@ -1,0 +1,219 @@
+import { entryFinding, unchecked } from '#shared/admission/findings/entryFinding.ts'
+import type { FindingId } from '#shared/admission/findings/ids.ts'
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import { readsObjectUnguarded } from '#shared/admission/model/celTokens.ts'
+import type { ParamResolution } from '#shared/admission/model/params.ts'
+import type { Binding, Policy } from '#shared/admission/model/policies.ts'
+import { selectorQuery } from '#shared/admission/model/selectors.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
+import { counted } from '#shared/text/index.ts'
+
+/** Problems of a policy taken by itself. */
+export function problemsOfPolicy(policy: Policy): readonly EntryFinding[] {
+  const problems: EntryFinding[] = []
+  if (policy.match.rules.length === 0) {
+    problems.push(
+      entryFinding(
+        'no-rules',
+        'no rules',
+        'matchConstraints lists no resources, so the policy never matches.',
+      ),
+    )
+  }
+  if (policy.typeChecking.state === 'warnings') {
+    const count = policy.typeChecking.warnings.length
+    problems.push(
+      entryFinding(
+        'type-warnings',
+        counted(count, 'type-check warning'),
+        `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
+        { title: `Policy has ${counted(count, 'type-check warning')}` },
+      ),
+    )
+  }
+  const deleteProblem = objectOnDelete(policy)
+  return deleteProblem === null ? problems : [...problems, deleteProblem]
+}
+
+function objectOnDelete(policy: Policy): EntryFinding | null {
+  if (policy.flavour === 'mutating') return null
+  const deletes = policy.match.rules.some(
+    rule => rule.operations.includes('DELETE') || rule.operations.includes('*'),
+  )
+  if (!deletes || policy.matchConditions.some(each => /operation/.test(each.expression))) return null
+  const expressions = [
+    ...policy.matchConditions.map(each => each.expression),
+    ...policy.validations.map(each => each.expression),
+  ]
+  if (!expressions.some(readsObjectUnguarded)) return null
+  const outcome =
+    policy.failurePolicy.value === 'Ignore'
+      ? 'With failurePolicy Ignore, every DELETE is allowed unchecked.'
+      : 'With failurePolicy Fail, every matching DELETE counts as a violation.'
+  return entryFinding(
+    'object-null-on-delete',
+    'fails on DELETE',
+    `The rules match DELETE requests, in which object is null. An expression that reads fields of object then fails. ${outcome}`,
+  )
+}
+
+export const notBound = (): EntryFinding =>
+  entryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
+
+/** @param gap why the bindings are not all known; null where no more is known of it */
+export function bindingsUnreadable(gap: AppErrorBody | null): EntryFinding {
+  const away = isNotInDump(gap)
+  return unchecked(
+    away ? 'bindings not in snapshot' : 'bindings unknown',
+    'Bindings are unknown',
+    away
+      ? 'The snapshot has no binding for this policy. The policy may still be enforced in the cluster.'
+      : 'No permission to list bindings. The policy may still be enforced.',
+  )
+}
+
+export function bindsNothing(binding: Binding): EntryFinding {
+  const named =
+    binding.policyName === ''
+      ? 'The binding has no policyName.'
+      : `Policy ${binding.policyName} does not exist.`
+  return entryFinding(
+    'binding-without-policy',
+    'policy missing',
+    `${named} A binding without a policy has no effect.`,
+    { severity: 'high' },
+  )
+}
+
+export function policyUnreadable(gap: AppErrorBody): EntryFinding {
+  const away = isNotInDump(gap)
+  return unchecked(
+    away ? 'policy not in snapshot' : 'policy unknown',
+    'Cannot check that the policy exists',
+    away ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
+  )
+}
+
+export const reachesNothing = (): EntryFinding =>
+  entryFinding(
+    'reaches-nothing',
+    'no matching namespace',
+    'No existing namespace has the labels that namespaceSelector requires.',
+  )
+
+/** What the state of its parameters means for a binding. */
+export function problemsOfParams(
+  policy: Policy,
+  binding: Binding,
+  params: ParamResolution,
+): readonly EntryFinding[] {
+  const unset = actionUnset(binding, params)
+  const problem = paramProblem(policy, binding, params)
+  return [...(problem === null ? [] : [problem]), ...(unset === null ? [] : [unset])]
+}
+
+function paramProblem(policy: Policy, binding: Binding, params: ParamResolution): EntryFinding | null {
+  switch (params.type) {
+    case 'none':
+    case 'loading':
+      return null
+    case 'ignored':
+      return entryFinding(
+        'parameter-ignored',
+        'parameter ignored',
+        'The binding has a paramRef, but the policy has no paramKind.',
+      )
+    case 'null':
+      return entryFinding(
+        'parameter-null',
+        'params is null',
+        `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
+      )
+    case 'kindNotServed':
+      return configurationError(
+        policy,
+        'parameter-kind-not-served',
+        'kind not served',
+        `The API server does not serve ${params.kind.kind} in ${params.kind.apiVersion || '(no apiVersion)'}.`,
+      )
+    case 'invalid':
+      return configurationError(policy, 'parameter-invalid', 'invalid paramRef', params.reason)
+    case 'unreadable':
+      return unchecked(
+        'parameter unknown',
+        'Cannot check whether the parameter object exists',
+        params.error.message,
+      )
+    case 'resolved':
+      return missingProblem(policy, binding, params)
+  }
+}
+
+function missingProblem(
+  policy: Policy,
+  binding: Binding,
+  params: Extract<ParamResolution, { type: 'resolved' }>,
+): EntryFinding | null {
+  const missingIn = params.missingIn ?? []
+  const isMissing = params.missingIn === null ? params.found.length === 0 : missingIn.length > 0
+  if (!isMissing) return null
+  const where = params.lookup.perNamespace
+    ? missingIn.length > 0
+      ? ` in ${missingIn.length === 1 ? 'namespace' : 'namespaces'} ${namesInWords(missingIn)}`
+      : ' in any namespace'
+    : params.lookup.namespace === ''
+      ? ''
+      : ` in namespace ${params.lookup.namespace}`
+  const what = `${params.lookup.resource.kind} ${params.lookup.name || selectedInWords(params.lookup.selector)}`
+  const text = `${what} was not found${where}.`
+  if (binding.paramRef?.notFoundAction === 'Deny') {
+    return configurationError(
+      policy,
+      'parameter-missing',
+      'parameter missing',
+      text,
+      'parameterNotFoundAction is Deny. ',
+    )
+  }
+  return entryFinding(
+    'parameter-missing',
+    'parameter missing',
+    `${text} ${
+      binding.paramRef?.notFoundAction === 'Allow'
+        ? 'parameterNotFoundAction is Allow'
+        : 'parameterNotFoundAction is not set and defaults to Allow'
+    }, so requests are allowed unchecked.`,
+  )
+}
+
+function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): string {
+  const query = selector === null ? '' : selectorQuery(selector)
+  return query === '' || query === null ? 'with any labels' : `with ${query}`
+}
+
+// A configuration error goes by failurePolicy alone; validationActions do not soften it.
+function configurationError(
+  policy: Policy,
+  id: FindingId,
+  label: string,
+  what: string,
+  because = '',
+): EntryFinding {
+  const isIgnored = policy.failurePolicy.value === 'Ignore'
+  const softened = policy.flavour === 'validating' ? ', regardless of validationActions' : ''
+  const effect = isIgnored
+    ? 'With failurePolicy Ignore, the policy is skipped and nothing is checked.'
+    : `With failurePolicy Fail, every matching request is denied${softened}.`
+  return entryFinding(id, label, `${what} ${because}${effect}`, { severity: isIgnored ? 'medium' : 'high' })
+}
+
+function actionUnset(binding: Binding, params: ParamResolution): EntryFinding | null {
+  if (binding.paramRef === null || binding.paramRef.notFoundAction !== '' || params.type === 'ignored')
+    return null
+  return entryFinding(
+    'parameter-action-unset',
+    'no parameterNotFoundAction',
+    'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
+  )
+}

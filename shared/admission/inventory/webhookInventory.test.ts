@@ -1,0 +1,328 @@
+import { describe, expect, it } from 'vitest'
+import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import {
+  denied,
+  known,
+  namespace,
+  served,
+  service,
+  slice,
+  webhooks,
+} from '#test/support/admission/cluster.ts'
+import { type WebhookSnapshot, webhookInventory } from './webhookInventory.ts'
+
+const day = 86_400_000
+const now = 1_800_000_000_000
+
+function bundle(days: number, over: object = {}, begun = -30): CertificateBundle {
+  const certificate = {
+    subject: 'CN=acme-ca, O=Acme',
+    issuer: 'CN=root',
+    notBefore: now + begun * day,
+    notAfter: now + days * day,
+    isCertificateAuthority: true,
+    names: [],
+    serial: '1',
+    fingerprint: 'AA',
+    ...over,
+  }
+  return { certificates: [certificate], rejected: 0, failure: '' }
+}
+
+function inventory(configurations: KubeObject[], over: Partial<WebhookSnapshot> = {}) {
+  const of = (kind: string) => known(...configurations.filter(each => each.kind.startsWith(kind)))
+  return webhookInventory({
+    configurations: { mutating: of('Mutating'), validating: of('Validating') },
+    namespaces: known(namespace('acme'), namespace('shop', { team: 'shop' })),
+    served,
+    services: ns => known(service(ns, 'hook')),
+    slices: ns => known(slice(ns, 'hook', [true, true])),
+    decode: () => bundle(300),
+    now,
+    ...over,
+  })
+}
+const outside = { namespaceSelector: { matchLabels: { team: 'shop' } } }
+const one = (entry: object, over: Partial<WebhookSnapshot> = {}) =>
+  inventory([webhooks('Validating', 'v', { name: 'w', ...outside, ...entry })], over).webhooks[0]
+const codes = (entry: ReturnType<typeof one>) => entry?.problems.map(each => each.id)
+
+it('a healthy webhook has no problem and says where its calls go', () => {
+  const entry = one({})
+  expect(entry).toMatchObject({
+    problems: [],
+    certificate: { meaning: 'good', label: '300 d' },
+    endpoint: { meaning: 'good', label: '2/2 hook' },
+    actsOn: 'create pods',
+    where: 'namespaces with team=shop',
+    path: { address: 'https://hook.acme.svc:443', serverName: 'hook.acme.svc' },
+  })
+  expect(entry?.path.service).toMatchObject({
+    servicePort: { name: 'https', target: '8443' },
+    ready: 2,
+    total: 2,
+  })
+  expect(entry?.path.service?.pods.map(each => each.ref.name)).toEqual(['hook-0', 'hook-1'])
+})
+
+describe('Service', () => {
+  it('of the same name in another namespace is not linked', () => {
+    const decoy = [service('shop', 'hook'), service('acme', 'hook-2')]
+    const entry = one(
+      {},
+      { services: () => known(...decoy), slices: () => known(slice('shop', 'hook', [true])) },
+    )
+    expect(entry?.path.service).toMatchObject({ state: 'missing', total: 0 })
+    expect(codes(entry)).toEqual(['service-missing'])
+  })
+
+  it.each([
+    [
+      'no port of that number',
+      { services: () => known(service('acme', 'hook', { ports: [{ port: 80 }] })) },
+      ['service-port-missing'],
+    ],
+    ['no slice', { slices: () => known() }, ['service-no-endpoints']],
+    [
+      'slice of another Service',
+      { slices: () => known(slice('acme', 'hook2', [true])) },
+      ['service-no-endpoints'],
+    ],
+    ['no endpoint', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
+    ['none ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
+    ['some ready', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
+    ['may not be read', { services: () => denied }, ['unchecked']],
+    ['slices may not be read', { slices: () => denied }, []],
+    [
+      'loading',
+      { services: () => ({ state: 'loading' }) as const, slices: () => ({ state: 'loading' }) as const },
+      [],
+    ],
+    [
+      'external name',
+      {
+        services: () => known(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
+        slices: () => known(),
+      },
+      [],
+    ],
+  ])('%s', (_name, over, expected) => {
+    expect(codes(one({}, over))).toEqual(expected)
+  })
+
+  it('breaks requests under Fail and only the webhook under Ignore', () => {
+    const missing = { services: () => known() }
+    expect(one({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
+    expect(one({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({ severity: 'medium' })
+  })
+})
+
+describe('CA bundle', () => {
+  it.each([
+    ['valid', bundle(300), [], 'good', '300 d'],
+    ['within a month', bundle(20), ['ca-bundle-expires'], 'warning', '20 d'],
+    ['within a week', bundle(3), ['ca-bundle-expires'], 'bad', '3 d'],
+    ['expired', bundle(-2), ['ca-bundle-expired'], 'bad', 'expired 2 d'],
+    ['not yet valid', bundle(300, {}, 5), ['ca-bundle-not-yet-valid'], 'bad', 'not yet valid'],
+    [
+      'not a CA',
+      bundle(300, { isCertificateAuthority: false }),
+      ['ca-bundle-no-authority'],
+      'warning',
+      'not a CA · 300 d',
+    ],
+    [
+      'self-signed',
+      bundle(300, { isCertificateAuthority: false, issuer: 'CN=acme-ca, O=Acme' }),
+      [],
+      'good',
+      '300 d',
+    ],
+    [
+      'undecodable',
+      { certificates: [], rejected: 1, failure: 'noCertificate' } as const,
+      ['ca-bundle-unreadable'],
+      'bad',
+      'invalid',
+    ],
+    [
+      'one of two expired',
+      { ...bundle(-2), certificates: [...bundle(-2).certificates, ...bundle(90).certificates] },
+      [],
+      'good',
+      '90 d',
+    ],
+  ])('%s', (_name, decoded, expected, meaning, label) => {
+    const entry = one({}, { decode: () => decoded })
+    expect(codes(entry)).toEqual(expected)
+    expect(entry?.certificate).toEqual({ meaning, label })
+  })
+
+  it('is needed for a Service, not for a URL', () => {
+    const target = { namespace: 'acme', name: 'hook' }
+    expect(codes(one({ clientConfig: { service: target } }))).toEqual(['ca-bundle-missing'])
+    expect(codes(one({ clientConfig: { url: 'https://x.test' } }))).toEqual([])
+  })
+})
+
+describe('webhook-deadlock', () => {
+  const down = { slices: () => known(slice('acme', 'hook', [false])) }
+  it.each([
+    ['Fail, every namespace, nothing ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
+    ['Fail, every namespace, ready', {}, {}, ['blocks-own-namespace']],
+    ['Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
+    ['its namespace is left out', outside, down, ['service-not-ready']],
+    [
+      'no Pods in the rules',
+      { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
+      down,
+      ['service-not-ready'],
+    ],
+    [
+      'its Pods are left out',
+      { objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['hook'] }] } },
+      down,
+      ['service-not-ready'],
+    ],
+    [
+      'everything',
+      { rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] }] },
+      down,
+      ['webhook-deadlock', 'service-not-ready'],
+    ],
+    ['namespaces not readable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
+  ])('%s', (_name, entry, over, expected) => {
+    const [found] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], over).webhooks
+    expect(codes(found)).toEqual(expected)
+  })
+})
+
+describe('declaration', () => {
+  it.each([
+    ['sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocks-dry-run']],
+    ['sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
+    ['sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
+    ['no rules', { rules: [] }, ['no-rules']],
+    ['no version in common', { admissionReviewVersions: ['v2'] }, ['review-versions']],
+    ['v1beta1 alone', { admissionReviewVersions: ['v1beta1'] }, []],
+    ['no target', { clientConfig: {} }, ['no-target']],
+    [
+      'group not served',
+      { rules: [{ operations: ['*'], apiGroups: ['none.io'], apiVersions: ['v1'], resources: ['x'] }] },
+      ['rules-not-served'],
+    ],
+    [
+      'group whose discovery failed',
+      {
+        rules: [
+          { operations: ['*'], apiGroups: ['broken.example.com'], apiVersions: ['v1'], resources: ['x'] },
+        ],
+      },
+      [],
+    ],
+    [
+      'version not served',
+      {
+        rules: [
+          { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1beta1'], resources: ['deployments'] },
+        ],
+      },
+      ['rules-not-served'],
+    ],
+    [
+      'one of two versions not served',
+      {
+        rules: [
+          { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1', 'v2'], resources: ['deployments'] },
+        ],
+      },
+      ['rules-not-served'],
+    ],
+    [
+      'custom kind, Equivalent',
+      {
+        rules: [
+          { operations: ['*'], apiGroups: ['example.com'], apiVersions: ['v9'], resources: ['limits'] },
+        ],
+      },
+      [],
+    ],
+    [
+      'custom kind, Exact',
+      {
+        matchPolicy: 'Exact',
+        rules: [
+          { operations: ['*'], apiGroups: ['example.com'], apiVersions: ['v9'], resources: ['limits'] },
+        ],
+      },
+      ['rules-not-served'],
+    ],
+  ])('%s', (_name, entry, expected) => {
+    expect(codes(one(entry))).toEqual(expected)
+  })
+})
+
+describe('timeouts in a row', () => {
+  const hook = (name: string, over: object = {}) =>
+    webhooks('Mutating', name, { name, timeoutSeconds: 15, ...outside, ...over })
+  const chainOf = (...list: KubeObject[]) =>
+    inventory(list).webhooks.map(
+      each => each.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
+    )
+
+  it('are summed where webhooks take the same request', () => {
+    expect(chainOf(hook('a'), hook('b'), hook('c'))).toEqual(['up to 45 s', 'up to 45 s', 'up to 45 s'])
+    expect(chainOf(hook('a'), hook('b'))).toEqual(['', ''])
+  })
+
+  it('are not summed over different resources', () => {
+    const other = {
+      rules: [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }],
+    }
+    expect(chainOf(hook('a'), hook('b'), hook('c', other))).toEqual(['', '', ''])
+  })
+
+  it('count a webhook on everything in every chain', () => {
+    const everything = {
+      rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
+    }
+    expect(chainOf(hook('a'), hook('b'), hook('c', everything))).toEqual([
+      'up to 45 s',
+      'up to 45 s',
+      'up to 45 s',
+    ])
+  })
+
+  it('are not summed over selectors that exclude each other', () => {
+    const inject = (value: string) => ({ objectSelector: { matchLabels: { inject: value } } })
+    expect(chainOf(hook('a', inject('x')), hook('b', inject('y')), hook('c', inject('z')))).toEqual([
+      '',
+      '',
+      '',
+    ])
+    const apart = { namespaceSelector: { matchLabels: { team: 'other' } } }
+    expect(chainOf(hook('a'), hook('b'), hook('c', apart))).toEqual(['', '', ''])
+  })
+})
+
+it('counts positions by phase and keeps calling order', () => {
+  const entries = inventory([
+    webhooks('Validating', 'a', { name: 'v1' }),
+    webhooks('Mutating', 'b', { name: 'm2' }),
+    webhooks('Mutating', 'a', { name: 'm1' }),
+  ]).webhooks
+  expect(entries.map(each => [each.webhook.name, each.position])).toEqual([
+    ['m1', 1],
+    ['m2', 2],
+    ['v1', 1],
+  ])
+})
+
+it('keeps unreadable configurations apart from none', () => {
+  const { sources, webhooks: list } = inventory([], {
+    configurations: { mutating: denied, validating: known() },
+  })
+  expect(list).toEqual([])
+  expect(sources[0]).toMatchObject({ state: 'unreadable', error: { status: 403 } })
+})

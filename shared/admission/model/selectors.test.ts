@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest'
+import { reachOf, surroundingsOf } from '#shared/admission/inventory/reach.ts'
+import { selectorError } from '#shared/admission/matching/selectorError.ts'
+import { labelSelectorOf } from '#shared/kube/index.ts'
+import {
+  namespacesInWords,
+  objectsInWords,
+  readSelector,
+  selectorMatches,
+  selectorQuery,
+} from './selectors.ts'
+
+const expression = (key: string, operator: string, ...values: string[]) => ({
+  matchExpressions: [{ key, operator, values }],
+})
+const name = 'kubernetes.io/metadata.name'
+
+describe('selectors in words', () => {
+  it.each([
+    [undefined, 'all namespaces'],
+    [{}, 'all namespaces'],
+    [{ matchLabels: {} }, 'all namespaces'],
+    ['nonsense', 'all namespaces'],
+    [expression('team', 'In', 'shop', 'payments'), 'namespaces with team in (shop, payments)'],
+    [expression(name, 'NotIn', 'kube-system'), 'all namespaces except kube-system'],
+    [expression(name, 'In', 'a'), 'namespace a'],
+    [expression(name, 'In', 'a', 'b'), 'namespaces a, b'],
+    [{ matchLabels: { [name]: 'a' } }, 'namespace a'],
+    [expression('tier', 'Exists'), 'namespaces with label tier'],
+    [expression('skip', 'DoesNotExist'), 'namespaces without label skip'],
+    [expression('team', 'NotIn', 'a', 'b'), 'namespaces without team in (a, b)'],
+    [
+      {
+        matchExpressions: ['kube-system', 'kyverno'].flatMap(
+          each => expression(name, 'NotIn', each).matchExpressions,
+        ),
+      },
+      'all namespaces except kube-system, kyverno',
+    ],
+    [
+      { matchLabels: { team: 'web' }, ...expression(name, 'NotIn', 'a') },
+      'namespaces with team=web, except a',
+    ],
+    [
+      { matchLabels: { team: 'web' }, ...expression('skip', 'DoesNotExist') },
+      'namespaces with team=web and without label skip',
+    ],
+    [expression('team', 'Near', 'a'), 'namespaces with team Near a'],
+  ])('%j reads %s', (selector, words) => {
+    expect(namespacesInWords(readSelector(selector))).toBe(words)
+  })
+
+  it('names objects the same way', () => {
+    expect(objectsInWords(readSelector({}))).toBe('all objects')
+    expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects with app=web')
+  })
+})
+
+describe('selector matching', () => {
+  it.each([
+    [{}, {}, true],
+    [{ matchLabels: { a: '1' } }, { a: '1', b: '2' }, true],
+    [{ matchLabels: { a: '1' } }, { a: '2' }, false],
+    [expression('a', 'NotIn', '0', '1'), {}, true],
+    [expression('a', 'NotIn', '0', '1'), { a: '1' }, false],
+    [expression('a', 'DoesNotExist'), {}, true],
+    [expression('a', 'Exists'), { a: '' }, true],
+    [expression('constructor', 'Exists'), {}, false],
+    [expression('__proto__', 'Exists'), {}, null],
+  ])('%j on %j is %s', (selector, labels, result) => {
+    expect(selectorMatches(readSelector(selector), labels)).toBe(result)
+  })
+})
+
+it('writes a selector as a query of the API', () => {
+  const selector = readSelector({
+    matchLabels: { a: '1' },
+    matchExpressions: [
+      { key: 'b', operator: 'In', values: ['x', 'y'] },
+      { key: 'c', operator: 'NotIn', values: ['z'] },
+      { key: 'd', operator: 'Exists' },
+      { key: 'e', operator: 'DoesNotExist' },
+    ],
+  })
+  expect(selectorQuery(selector)).toBe('a=1,b in (x,y),c notin (z),d,!e')
+  expect(selectorQuery(readSelector(expression('a', 'Near')))).toBeNull()
+})
+
+it.each([
+  expression('a', 'Near', '1'),
+  expression('a', 'NotIn'),
+  expression('a', 'In'),
+  expression('a', 'Exists', '1'),
+  expression('a', 'DoesNotExist', '1'),
+  expression('not a key', 'DoesNotExist'),
+  expression('a', 'NotIn', 'not a value'),
+  { matchLabels: { a: '-' } },
+])('treats %j as invalid everywhere', object => {
+  const selector = readSelector(object)
+  expect(labelSelectorOf(object).ok).toBe(false)
+  expect(selectorMatches(selector, { a: '1' })).toBeNull()
+  expect(selectorQuery(selector)).toBeNull()
+  expect(selectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
+  const cluster = { ...surroundingsOf({ state: 'loading' }, { resources: [] }), namespaces: [] }
+  expect(
+    reachOf([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
+  ).toMatchObject({
+    namespaces: null,
+    everyNamespace: false,
+    today: expect.stringContaining('invalid namespaceSelector'),
+  })
+})

@@ -1,0 +1,153 @@
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  labelSelectorOf,
+  listOf,
+  matchesLabels,
+  type LabelSelector as Requirements,
+  stringOf,
+  stringsOf,
+} from '#shared/kube/index.ts'
+
+export interface LabelRequirement {
+  readonly key: string
+  /** `In`, `NotIn`, `Exists`, `DoesNotExist`; `=` for an entry of matchLabels; others are errors. */
+  readonly operator: string
+  readonly values: readonly string[]
+}
+
+/** A LabelSelector read. No requirement: selects everything. */
+export interface LabelSelector {
+  readonly requirements: readonly LabelRequirement[]
+}
+
+export type Labels = Readonly<Record<string, string>>
+
+const selectsEverything: LabelSelector = { requirements: [] }
+
+export function readSelector(value: unknown): LabelSelector {
+  if (!isMapping(value)) return selectsEverything
+  const labels = Object.entries(fieldsOf(value.matchLabels)).map(([key, label]) => ({
+    key,
+    operator: '=',
+    values: [typeof label === 'string' ? label : String(label)],
+  }))
+  const expressions = listOf(value.matchExpressions).map(entry => readRequirement(fieldsOf(entry)))
+  return { requirements: [...labels, ...expressions] }
+}
+
+function readRequirement(entry: Fields): LabelRequirement {
+  return { key: stringOf(entry.key), operator: stringOf(entry.operator), values: stringsOf(entry.values) }
+}
+
+export function isEmptySelector(selector: LabelSelector): boolean {
+  return selector.requirements.length === 0
+}
+
+const converted = new WeakMap<LabelSelector, Requirements | null>()
+
+/** The requirements for `matchesLabels`, in the same order. Null if the selector is invalid. */
+function convert(selector: LabelSelector): Requirements | null {
+  const cached = converted.get(selector)
+  if (cached !== undefined) return cached
+  const parsed = labelSelectorOf({
+    matchExpressions: selector.requirements.map(each =>
+      each.operator === '=' ? { ...each, operator: 'In' } : each,
+    ),
+  })
+  const requirements = parsed.ok ? parsed.selector : null
+  converted.set(selector, requirements)
+  return requirements
+}
+
+export function isValidSelector(selector: LabelSelector): boolean {
+  return convert(selector) !== null
+}
+
+/** Whether the labels match. Null if the selector is invalid, which makes the API server fail the request. */
+export function selectorMatches(selector: LabelSelector, labels: Labels): boolean | null {
+  const requirements = convert(selector)
+  return requirements && matchesLabels(requirements, labels)
+}
+
+/** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
+export function unmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
+  const index = convert(selector)?.findIndex(each => !matchesLabels([each], labels)) ?? -1
+  return selector.requirements[index] ?? null
+}
+
+/** A requirement as it is written on a command line: `team=web`, `team in (a, b)`, `!team`. */
+export function describeRequirement({ key, operator, values }: LabelRequirement): string {
+  const listed = values.join(', ')
+  if (operator === '=') return `${key}=${listed}`
+  if (operator === 'In') return values.length === 1 ? `${key}=${listed}` : `${key} in (${listed})`
+  if (operator === 'NotIn') return values.length === 1 ? `${key}!=${listed}` : `${key} notin (${listed})`
+  if (operator === 'Exists') return key
+  return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator} ${listed}`.trimEnd()
+}
+
+/** The selector as a query parameter of the API; `null` when it is in error. */
+export function selectorQuery(selector: LabelSelector): string | null {
+  if (!isValidSelector(selector)) return null
+  const parts: string[] = []
+  for (const { key, operator, values } of selector.requirements) {
+    if (operator === '=') parts.push(`${key}=${values[0] ?? ''}`)
+    else if (operator === 'In') parts.push(`${key} in (${values.join(',')})`)
+    else if (operator === 'NotIn') parts.push(`${key} notin (${values.join(',')})`)
+    else if (operator === 'Exists') parts.push(key)
+    else parts.push(`!${key}`)
+  }
+  return parts.join(',')
+}
+
+/** The label that every namespace carries with its own name. */
+const nameLabel = 'kubernetes.io/metadata.name'
+
+/** For example `all namespaces except kube-system`, or `namespaces with team in (shop, payments)`. */
+export function namespacesInWords({ requirements }: LabelSelector): string {
+  const exclusions = requirements.filter(
+    ({ key, operator, values }) => key === nameLabel && operator === 'NotIn' && values.length > 0,
+  )
+  const others = requirements.filter(each => !exclusions.includes(each))
+  const names = [...new Set(exclusions.flatMap(({ values }) => values))].join(', ')
+  const [only] = others
+  if (only === undefined) return names === '' ? 'all namespaces' : `all namespaces except ${names}`
+  const selected =
+    others.length === 1 && only.key === nameLabel && ['In', '='].includes(only.operator)
+      ? `${only.values.length === 1 ? 'namespace' : 'namespaces'} ${only.values.join(', ')}`
+      : `namespaces ${others.map(requirementInWords).join(' and ')}`
+  return names === '' ? selected : `${selected}, except ${names}`
+}
+
+/** For example `all objects`, or `objects with app=web and without label skip`. */
+export function objectsInWords(selector: LabelSelector): string {
+  if (isEmptySelector(selector)) return 'all objects'
+  return `objects ${selector.requirements.map(requirementInWords).join(' and ')}`
+}
+
+function requirementInWords({ key, operator, values }: LabelRequirement): string {
+  const label = values.length === 1 ? `${key}=${values[0] || '""'}` : `${key} in (${values.join(', ')})`
+  switch (operator) {
+    case '=':
+    case 'In':
+      return `with ${label}`
+    case 'NotIn':
+      return `without ${label}`
+    case 'Exists':
+      return `with label ${key}`
+    case 'DoesNotExist':
+      return `without label ${key}`
+    default:
+      return `with ${key} ${operator || '(no operator)'} ${values.join(', ')}`.trimEnd()
+  }
+}
+
+/** A test on a namespace. `field` names its origin in reasons. With `excludes`, a match exempts the namespace. */
+export type NamespaceCondition = { readonly field: string; readonly excludes?: boolean } & (
+  | { readonly type: 'selector'; readonly selector: LabelSelector }
+  /** A name can contain the wildcards `*` and `?`. */
+  | { readonly type: 'names'; readonly names: readonly string[] }
+  /** Matches if all conditions of at least one alternative hold. */
+  | { readonly type: 'any'; readonly alternatives: readonly (readonly NamespaceCondition[])[] }
+)

@@ -1,0 +1,92 @@
+import type { Shape } from '#shared/diff/index.ts'
+import { isMapping, type KubeObject, type ManagedFieldsEntry, parseExact } from '#shared/kube/index.ts'
+import { FieldSet, readFieldSet, setOf } from './fieldSet.ts'
+import { fieldsOf, isAppliedBy, withFields, withManagedFields } from './owners.ts'
+import { differenceOf, fieldSetOf } from './walk.ts'
+
+/** The manager of `kubectl apply --server-side`. The API server updates the last-applied annotation only for it. */
+export const kubectlManager = 'kubectl'
+const clientSideManager = 'kubectl-client-side-apply'
+/** Owns only the annotation, so that an apply that omits the annotation does not remove it. */
+const annotationManager = 'kubectl-last-applied'
+
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
+export const lastAppliedPath = ['metadata', 'annotations', lastAppliedKey] as const
+const annotationField = setOf([lastAppliedPath])
+
+/** The manifest in the last-applied annotation, or null if it is missing or malformed. */
+export function lastAppliedOf({ metadata }: KubeObject): Readonly<Record<string, unknown>> | null {
+  try {
+    const manifest = parseExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
+    return isMapping(manifest) ? manifest : null
+  } catch {
+    return null
+  }
+}
+
+/** Whether `kubectl apply` has been used on the object, client-side or server-side. */
+export function isAppliedByKubectl(object: KubeObject): boolean {
+  return (
+    lastAppliedOf(object) !== null ||
+    (object.metadata.managedFields ?? []).some(
+      entry => isAppliedBy(entry, kubectlManager) || entry.manager === clientSideManager,
+    )
+  )
+}
+
+interface Migration {
+  /** The manager of the coming server-side apply. */
+  readonly manager: string
+  /** Gatehouse's own manager. Its earlier applies count as kubectl's when it applies as kubectl. */
+  readonly ownManager: string
+  readonly shape: Shape
+}
+
+/**
+ * Transfers the fields of earlier applies to `manager`, so that its next apply removes those missing from the
+ * manifest. Returns the same object if there is nothing to transfer. See `migrateToSSAIfNecessary` in kubectl.
+ */
+export function migrateToServerSide(
+  object: KubeObject,
+  { manager, ownManager, shape }: Migration,
+): KubeObject {
+  const entries = object.metadata.managedFields ?? []
+  const isKubectl = manager === kubectlManager
+  const sources = entries.filter(entry =>
+    entry.manager === ownManager ? isKubectl && isAppliedBy(entry, ownManager) : isClientSide(entry),
+  )
+  if (sources.length === 0) return object
+  const targets = entries.filter(entry => isAppliedBy(entry, manager))
+  const others = entries.filter(entry => !sources.includes(entry) && !targets.includes(entry))
+  const declared = declaredFields(object, shape).intersection(fieldsOf(others.filter(isUpdate)))
+  const fields = fieldsOf([...sources, ...targets]).union(declared)
+  const applier: ManagedFieldsEntry = { ...(targets[0] ?? sources[0]), manager, operation: 'Apply' }
+  const needsKeeper =
+    isKubectl && lastAppliedOf(object) !== null && !others.some(entry => entry.manager === annotationManager)
+  return withManagedFields(object, [
+    ...withFields(applier, isKubectl ? fields.difference(annotationField) : fields),
+    ...(needsKeeper ? withFields({ ...applier, manager: annotationManager }, annotationField) : []),
+    ...others.flatMap(entry =>
+      isUpdate(entry) ? withFields(entry, readFieldSet(entry.fieldsV1).difference(declared)) : entry,
+    ),
+  ])
+}
+
+function isUpdate({ operation, subresource }: ManagedFieldsEntry): boolean {
+  return operation === 'Update' && !subresource
+}
+
+/** Client-side apply can use any manager name, but it always writes the annotation. */
+export function isClientSide(entry: ManagedFieldsEntry): boolean {
+  return (
+    isUpdate(entry) &&
+    (entry.manager === clientSideManager || readFieldSet(entry.fieldsV1).has(lastAppliedPath))
+  )
+}
+
+/** Fields whose live value matches the last-applied manifest, including those that `kubectl create` owns. */
+function declaredFields(object: KubeObject, shape: Shape): FieldSet {
+  const manifest = lastAppliedOf(object)
+  if (manifest?.apiVersion !== object.apiVersion) return new FieldSet()
+  return fieldSetOf(manifest, shape).difference(differenceOf(manifest, object, shape).modified)
+}

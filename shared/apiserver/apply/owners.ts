@@ -1,0 +1,79 @@
+import type { Shape } from '#shared/diff/index.ts'
+import type { FieldPath, KubeObject, ManagedFieldsEntry } from '#shared/kube/index.ts'
+import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
+import type { ApplyConflict } from './predict.ts'
+import { fieldSetOf } from './walk.ts'
+
+/** Tells who manages a place of an object, or anything below it. Nobody manages what the server counts by itself. */
+export function managersOf({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
+  const entries = (metadata.managedFields ?? []).map(({ manager = '', fieldsV1 }) => ({
+    manager,
+    set: readFieldSet(fieldsV1),
+  }))
+  const has = (set: FieldSet | undefined, path: FieldPath): boolean =>
+    path.reduce((inner, element) => inner?.child(element)?.below, set) !== undefined
+  return path => [...new Set(entries.filter(({ set }) => has(set, path)).map(({ manager }) => manager))]
+}
+
+/** Whether an entry is what a manager applied to the object itself. */
+export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean {
+  return entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === ''
+}
+
+/** All fields of the entries. */
+export function fieldsOf(entries: readonly ManagedFieldsEntry[]): FieldSet {
+  return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
+}
+
+/** The entry with other fields, or no entry if there are none. */
+export function withFields(entry: ManagedFieldsEntry, fields: FieldSet): readonly ManagedFieldsEntry[] {
+  return fields.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(fields) }]
+}
+
+export function withManagedFields(
+  object: KubeObject,
+  managedFields: readonly ManagedFieldsEntry[],
+): KubeObject {
+  return { ...object, metadata: { ...object.metadata, managedFields } }
+}
+
+/** Removes fields from a manager. Returns the same object if the manager owns none of them. */
+export function released(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
+  if (!paths.some(path => managersOf(object)(path).includes(manager))) return object
+  const entries = (object.metadata.managedFields ?? []).flatMap(entry =>
+    entry.manager === manager ? withFields(entry, fieldsOf([entry]).withoutBelow(setOf(paths))) : entry,
+  )
+  return withManagedFields(object, entries)
+}
+
+/** The values that a manager owns through server-side apply, without the maps, items and item keys around them. */
+export function appliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
+  const entries = metadata.managedFields ?? []
+  const all = fieldsOf(entries)
+  const isLeaf = (path: FieldPath): boolean =>
+    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.below, all)?.isEmpty === true
+  return fieldsOf(entries.filter(entry => isAppliedBy(entry, manager)))
+    .paths()
+    .filter(path => isLeaf(path) && !isItemKey(path))
+}
+
+function isItemKey(path: FieldPath): boolean {
+  const item = path.at(-2)
+  return typeof item === 'object' && 'key' in item && item.key.some(([name]) => name === path.at(-1))
+}
+
+/** Fields that a manager drops from its manifest, but that stay because other managers own them too. */
+export function retainedFields(
+  live: KubeObject,
+  manifest: KubeObject,
+  manager: string,
+  shape: Shape,
+): readonly ApplyConflict[] {
+  const managersAt = managersOf(live)
+  const shared = appliedFields(live, manager)
+    .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
+    .filter(({ managers }) => managers.length > 0)
+  if (shared.length === 0) return []
+  const declared = fieldSetOf(manifest, shape)
+  return shared.filter(({ path }) => !declared.has(path))
+}

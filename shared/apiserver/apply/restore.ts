@@ -1,0 +1,42 @@
+import type { Shape } from '#shared/diff/index.ts'
+import { type KubeObject, type ManagedFieldsEntry, withoutManagedFields } from '#shared/kube/index.ts'
+import { fieldsOf, withFields, withManagedFields } from './owners.ts'
+import { differenceOf } from './walk.ts'
+
+/**
+ * Returns fields that `manager` took since `original` to their original managers, if they have their original value
+ * again. Returns the same object if there are none.
+ */
+export function restoreManagers(
+  object: KubeObject,
+  original: KubeObject,
+  manager: string,
+  shape: Shape,
+): KubeObject {
+  const entries = object.metadata.managedFields ?? []
+  const originals = (original.metadata.managedFields ?? []).filter(entry => entry.subresource !== 'status')
+  const isOwn = (entry: ManagedFieldsEntry): boolean => entry.manager === manager
+  const { added, modified } = differenceOf(
+    withoutManagedFields(original),
+    withoutManagedFields(object),
+    shape,
+  )
+  const taken = fieldsOf(entries.filter(isOwn))
+    .difference(fieldsOf(originals.filter(isOwn)))
+    .difference(added.union(modified))
+  const returned = originals.flatMap(entry => withFields(entry, fieldsOf([entry]).intersection(taken)))
+  if (returned.length === 0) return object
+  const kept = entries.flatMap(entry =>
+    isOwn(entry) ? withFields(entry, fieldsOf([entry]).difference(taken)) : entry,
+  )
+  const groups = [...Map.groupBy([...kept, ...returned], identityOf).values()]
+  return withManagedFields(
+    object,
+    groups.flatMap(group => withFields(group[0] ?? {}, fieldsOf(group))),
+  )
+}
+
+/** The API server keeps one Apply entry per manager, and one Update entry per manager and API version. */
+function identityOf({ manager, operation, subresource = '', apiVersion }: ManagedFieldsEntry): string {
+  return JSON.stringify([manager, operation, subresource, operation === 'Apply' ? '' : apiVersion])
+}

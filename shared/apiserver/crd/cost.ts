@@ -1,0 +1,144 @@
+import { type Compiled, childrenOf, type Expr } from '#shared/cel/index.ts'
+import { unescapeName } from '#shared/cel/kubernetes/index.ts'
+import { at, type Fields, fieldsOf, isMapping, numberOf, stringsOf } from '#shared/kube/index.ts'
+
+/**
+ * The API server's static cost estimate for a CRD validation rule. Functions and sizes that are not modeled
+ * here count as zero, so the result never exceeds the API server's estimate.
+ */
+
+const maxRequestBytes = 3 * 1024 * 1024
+
+const minScalarBytes: Readonly<Record<string, number>> = { boolean: 4, integer: 1, number: 1 }
+const minFormatBytes: Readonly<Record<string, number>> = { duration: 3, date: 12, 'date-time': 21 }
+const isIntOrString = (schema: Fields): boolean => schema['x-kubernetes-int-or-string'] === true
+
+/** The length of the shortest JSON value that a schema accepts. */
+function minBytes(schema: Fields): number {
+  if (isIntOrString(schema)) return 1
+  if (schema.type === 'string') return numberOf(at(minFormatBytes, String(schema.format))) ?? 2
+  if (schema.type !== 'object') return numberOf(at(minScalarBytes, String(schema.type))) ?? 2
+  return [...new Set(stringsOf(schema.required))].reduce((sum, name) => {
+    const property = at(schema.properties, name)
+    return isMapping(property) && property.default === undefined
+      ? sum + name.length + minBytes(property) + 4
+      : sum
+  }, 2)
+}
+
+/** How many values of a schema fit in one request. */
+export const maxOccurrences = (schema: Fields): number => Math.floor(maxRequestBytes / (minBytes(schema) + 1))
+
+/** The largest length of a list, map or string. */
+function maxSize(schema: Fields): number {
+  const fitting = (element: unknown, overhead: number): number =>
+    Math.floor((maxRequestBytes - 2) / (minBytes(fieldsOf(element)) + overhead))
+  if (schema.type === 'array') return numberOf(schema.maxItems) ?? fitting(schema.items, 1)
+  if (isMapping(schema.additionalProperties))
+    return numberOf(schema.maxProperties) ?? fitting(schema.additionalProperties, 6)
+  if ((schema.type !== 'string' && !isIntOrString(schema)) || at(minFormatBytes, String(schema.format)))
+    return 0
+  const length = numberOf(schema.maxLength)
+  if (length !== null) return schema.format === 'byte' ? length : length * 4
+  const values = stringsOf(schema.enum)
+  return values.length > 0
+    ? values.reduce((max, value) => Math.max(max, value.length), 0)
+    : maxRequestBytes - 2
+}
+
+interface Estimate {
+  readonly cost: number
+  readonly size: number
+  /** Set if the value is a part of the validated object. */
+  readonly schema?: Fields
+}
+
+type Scope = ReadonlyMap<string, unknown>
+
+const sized = (cost: number, schema: unknown): Estimate =>
+  isMapping(schema) ? { cost, size: maxSize(schema), schema } : { cost, size: 0 }
+
+const totalCost = (parts: readonly Estimate[]): number => parts.reduce((sum, { cost }) => sum + cost, 0)
+const scan = (size: number): number => Math.ceil(size * 0.1)
+
+/** The cost of a call without its operands, and the size of its result. */
+function callCost(
+  name: string,
+  sizes: readonly number[],
+  kinds: readonly string[],
+): readonly [number, number?] {
+  const [first = 0, second = 0] = sizes
+  const isText = kinds[0] === 'string' || kinds[0] === 'bytes'
+  if (/^_(&&|\|\|)_$/.test(name)) return [0]
+  if (/^_[=!]=_$/.test(name) || (isText && /^_[<>]=?_$/.test(name))) return [scan(Math.min(first, second))]
+  if (name === '_+_' && (isText || kinds[0] === 'list'))
+    return [isText ? scan(first + second) : 1, first + second]
+  if (name === '@in') return [kinds[1] === 'list' ? second : kinds[1] === 'map' ? 1 : 0]
+  if (/^\.(matches|find|findAll)$/.test(name)) return [scan(first + 1) * Math.ceil(second * 0.25)]
+  if (/^\.(startsWith|endsWith)$/.test(name)) return [scan(second)]
+  if (name === '.contains' && isText) return [scan(first) * scan(second)]
+  if (/^\.(lowerAscii|upperAscii|substring|trim)$/.test(name)) return [scan(first), first]
+  if (name === '.split') return [Math.ceil(first * 0.2), sizes.length === 2 ? first : 0]
+  if (/^(url|ip|cidr|isIP|isCIDR|quantity|isQuantity)$/.test(name)) return [scan(first)]
+  return [/^[_!@-]|^\.?size$/.test(name) ? 1 : 0]
+}
+
+export function estimateCost({ checked }: Compiled, schema: Fields): number {
+  if (checked === undefined) return 0
+  const kindOf = (expr: Expr): string => checked.types.get(expr.id)?.kind ?? 'dyn'
+
+  function call(expr: Extract<Expr, { kind: 'call' }>, scope: Scope): Estimate {
+    const operands = childrenOf(expr)
+    const parts = operands.map(operand => estimate(operand, scope))
+    const [first, second, third] = parts
+    if (expr.name === '_?_:_' && first && second && third)
+      return { cost: first.cost + Math.max(second.cost, third.cost), size: Math.max(second.size, third.size) }
+    if (expr.name === '_[_]')
+      return sized(totalCost(parts) + 1, first?.schema?.items ?? first?.schema?.additionalProperties)
+    const name = expr.target === null ? expr.name : `.${expr.name}`
+    const [cost, size] = callCost(
+      name,
+      parts.map(part => part.size),
+      operands.map(kindOf),
+    )
+    return { cost: totalCost(parts) + cost, size: size ?? Number(['bool', 'int'].includes(kindOf(expr))) }
+  }
+
+  function loop(expr: Extract<Expr, { kind: 'comprehension' }>, scope: Scope): Estimate {
+    const range = estimate(expr.range, scope)
+    const outer = new Map(scope).set(expr.accumulator, null)
+    const inner = new Map(outer).set(expr.variable, expr.second === null ? range.schema?.items : null)
+    if (expr.second !== null)
+      inner.set(expr.second, range.schema?.items ?? range.schema?.additionalProperties)
+    const once = totalCost([range, estimate(expr.initial, scope), estimate(expr.result, outer)])
+    const step = totalCost([estimate(expr.condition, inner), estimate(expr.step, inner)])
+    return { cost: once + range.size * step, size: expr.initial.kind === 'list' ? range.size : 0 }
+  }
+
+  function estimate(expr: Expr, scope: Scope): Estimate {
+    switch (expr.kind) {
+      case 'literal':
+        return { cost: 0, size: expr.literal.type === 'string' ? [...expr.literal.value].length : 1 }
+      case 'ident':
+        return sized(Number(scope.has(expr.name)), scope.get(expr.name))
+      case 'select': {
+        const { cost, schema: parent } = estimate(expr.operand, scope)
+        if (expr.testOnly) return { cost, size: 1 }
+        const isField = ['struct', 'map'].includes(kindOf(expr.operand))
+        return sized(cost + Number(isField), at(parent?.properties, unescapeName(expr.field) ?? expr.field))
+      }
+      case 'call':
+        return call(expr, scope)
+      case 'comprehension':
+        return loop(expr, scope)
+      default: {
+        const cost = totalCost(childrenOf(expr).map(child => estimate(child, scope)))
+        return expr.kind === 'list'
+          ? { cost: cost + 10, size: expr.elements.length }
+          : { cost: cost + 30, size: 0 }
+      }
+    }
+  }
+
+  return estimate(checked.expr, new Map(['self', 'oldSelf'].map(name => [name, schema]))).cost
+}

@@ -1,0 +1,175 @@
+import { deepest, goJson, sameJson } from '#shared/apiserver/go/index.ts'
+import {
+  type FieldProblem,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '#shared/apiserver/schema/problem.ts'
+import { RuleCompiler } from '#shared/cel/kubernetes/index.ts'
+import { type Fields, fieldsOf, isMapping, listOf, numberOf, stringOf } from '#shared/kube/index.ts'
+import { estimateCost, maxOccurrences } from './cost.ts'
+
+const ruleCostLimit = 10_000_000
+const schemaCostLimit = 100_000_000
+
+/** Problems with a CRD's name and its CEL validation rules. `old` is the stored CRD, for an update. */
+export function definitionProblems(
+  object: Fields,
+  minor: number,
+  old: Fields | null = null,
+): readonly FieldProblem[] {
+  return [...nameProblems(object), ...schemaProblems(object, minor, old)]
+}
+
+/** A definition is called by what it defines. */
+function nameProblems({ metadata, spec }: Fields): readonly FieldProblem[] {
+  const { names, group } = fieldsOf(spec)
+  const wanted = `${stringOf(fieldsOf(names).plural)}.${stringOf(group)}`
+  return ['generateName', 'name'].flatMap(part => {
+    const given = stringOf(fieldsOf(metadata)[part])
+    const isFine = given === '' || given === wanted
+    return isFine ? [] : [invalid(`metadata.${part}`, given, 'must be spec.names.plural+"."+spec.group')]
+  })
+}
+
+const schemasOf = (definition: Fields | null): readonly unknown[] =>
+  listOf(fieldsOf(definition?.spec).versions).map(
+    version => fieldsOf(fieldsOf(version).schema).openAPIV3Schema,
+  )
+
+/** A schema node and its position in the CRD. */
+interface SchemaNode {
+  readonly schema: unknown
+  readonly path: string
+  readonly depth: number
+  /** How often the node can occur in one object. Null below a list or map without a size limit. */
+  readonly occurrences: number | null
+  /** The outermost list above the node whose items cannot be matched with their old values. */
+  readonly uncorrelatedList: string | null
+}
+
+interface Cost {
+  readonly field: string
+  readonly name: 'rule' | 'messageExpression'
+  readonly cost: number
+}
+
+function schemaProblems(object: Fields, minor: number, old: Fields | null): readonly FieldProblem[] {
+  const schemas = schemasOf(object)
+  // If all versions have the same schema, the API server validates it once, under another path.
+  const isShared = schemas.every(schema => sameJson(schema ?? null, schemas[0] ?? null))
+  return (isShared ? schemas.slice(0, 1) : schemas).flatMap((schema, index) => {
+    const path = `${isShared ? 'spec.validation' : `spec.versions[${index}].schema`}.openAPIV3Schema`
+    const costs: Cost[] = []
+    const root = { schema, path, depth: 0, occurrences: 1, uncorrelatedList: null }
+    const problems = [...nodeProblems(root, minor, costs)]
+    const isStored = schemasOf(old).some(stored => sameJson(stored, schema))
+    return isStored ? problems : [...problems, ...costProblems(costs, path)]
+  })
+}
+
+function* nodeProblems(node: SchemaNode, minor: number, costs: Cost[]): Generator<FieldProblem> {
+  const { schema, path } = node
+  if (node.depth > deepest || !isMapping(schema)) return
+  for (const [index, rule] of listOf(schema['x-kubernetes-validations']).entries())
+    yield* ruleProblems(fieldsOf(rule), `${path}.x-kubernetes-validations[${index}]`, node, minor, costs)
+  const child = { ...node, depth: node.depth + 1 }
+  for (const [name, property] of Object.entries(fieldsOf(schema.properties)))
+    yield* nodeProblems({ ...child, schema: property, path: `${path}.properties[${name}]` }, minor, costs)
+  for (const part of ['items', 'additionalProperties']) {
+    const limit = numberOf(part === 'items' ? schema.maxItems : schema.maxProperties)
+    const occurrences = limit === null || node.occurrences === null ? null : limit * node.occurrences
+    const isUncorrelated = part === 'items' && schema['x-kubernetes-list-type'] !== 'map'
+    const uncorrelatedList = node.uncorrelatedList ?? (isUncorrelated ? path : null)
+    const element = { ...child, schema: schema[part], path: `${path}.${part}`, occurrences, uncorrelatedList }
+    yield* nodeProblems(element, minor, costs)
+  }
+}
+
+function* ruleProblems(
+  rule: Fields,
+  path: string,
+  node: SchemaNode,
+  minor: number,
+  costs: Cost[],
+): Generator<FieldProblem> {
+  const schema = fieldsOf(node.schema)
+  const isRoot = node.depth === 0 || schema['x-kubernetes-embedded-resource'] === true
+  const compiler = new RuleCompiler({
+    minor,
+    schema,
+    isRoot,
+    hasOptionalOldSelf: rule.optionalOldSelf === true,
+  })
+  const expression = stringOf(rule.rule)
+  if (expression.trim() === '') yield required(`${path}.rule`, 'rule is not specified')
+  else if (/[\r\n]/.test(stringOf(rule.message).trim()))
+    yield invalid(`${path}.message`, rule.message, 'must not contain line breaks')
+  for (const name of ['rule', 'messageExpression'] as const) {
+    const [source, field] = [stringOf(rule[name]), `${path}.${name}`]
+    if (source.trim() === '') continue
+    const compiled = name === 'rule' ? compiler.rule(source) : compiler.message(source)
+    if (compiled?.fault) yield faulty(field, shown(rule), compiled.fault)
+    if (compiled?.fault !== null) continue
+    const runs = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
+    costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runs })
+    if (name !== 'rule') continue
+    if (compiled.usesOldSelf && node.uncorrelatedList !== null)
+      yield invalid(
+        field,
+        source,
+        `oldSelf cannot be used on the uncorrelatable portion of the schema within ${node.uncorrelatedList}`,
+      )
+    if (!compiled.usesOldSelf && rule.optionalOldSelf === true)
+      yield invalid(`${path}.optionalOldSelf`, true, 'may not be set if oldSelf is not used in rule')
+  }
+  const { reason } = rule
+  if (typeof reason === 'string' && !reasons.includes(reason))
+    yield notSupported(`${path}.reason`, reason, reasons)
+}
+
+function overBudget(field: string, subject: string, factor: number): FieldProblem {
+  const times = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1)
+  return forbidden(
+    field,
+    `${subject} exceeds budget by factor of ${times}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`,
+  )
+}
+
+function* costProblems(costs: readonly Cost[], path: string): Generator<FieldProblem> {
+  for (const { field, name, cost } of costs)
+    if (cost > ruleCostLimit) yield overBudget(field, `estimated ${name} cost`, cost / ruleCostLimit)
+  const total = costs.reduce((sum, { cost }) => sum + cost, 0)
+  if (total <= schemaCostLimit) return
+  const expensive = costs.filter(({ cost }) => cost >= schemaCostLimit / 100).sort((a, b) => b.cost - a.cost)
+  for (const { field } of expensive.slice(0, 4))
+    yield forbidden(
+      field,
+      'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',
+    )
+  const subject = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
+  yield overBudget(path, subject, total / schemaCostLimit)
+}
+
+const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
+
+const faulty = (field: string, value: string, fault: string): FieldProblem => ({
+  stage: 'validation',
+  reason: 'FieldValueInvalid',
+  field,
+  message: `${field}: Invalid value: ${value}: ${fault}`,
+})
+
+/** The whole rule as the server prints it, with the names that its own code has for the fields. */
+function shown({ rule, message, messageExpression, reason, fieldPath, optionalOldSelf }: Fields): string {
+  const fields: readonly (readonly [string, unknown])[] = [
+    ['Rule', stringOf(rule)],
+    ['Message', stringOf(message)],
+    ['MessageExpression', stringOf(messageExpression)],
+    ['Reason', reason ?? null],
+    ['FieldPath', stringOf(fieldPath)],
+    ['OptionalOldSelf', optionalOldSelf ?? null],
+  ]
+  return `{${fields.map(([name, value]) => `"${name}":${goJson(value)}`).join(',')}}`
+}

@@ -1,0 +1,206 @@
+import type {
+  Certainty,
+  TraceRequest,
+  TraceStatus,
+  TraceStep,
+  World,
+} from '#shared/apiserver/request/types.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { decideByRbac, type RbacDecision } from '#shared/rbac/authorize.ts'
+import type { AuthorizationAnswer, AuthorizationQuestion } from '#shared/rbac/request.ts'
+import type { GateResult } from './gate.ts'
+import { forbidden } from './statuses.ts'
+
+/**
+ * First minor that asks for `create` where a stream is opened by a GET. Source: kubernetes, feature gate
+ * AuthorizePodWebsocketUpgradeCreatePermission, on by default from then on.
+ */
+const firstOfBothVerbs = 35
+const streams = new Set(['attach', 'exec', 'portforward'])
+
+function isStream({ operation, resource, subresource }: TraceRequest): boolean {
+  return (
+    operation === 'CONNECT' &&
+    resource.group === '' &&
+    resource.resource === 'pods' &&
+    streams.has(subresource)
+  )
+}
+
+/** Which verb a stream is opened with depends on the client: what is taken, and what of the other one. */
+function streamText(request: TraceRequest, world: World): string {
+  const other = request.verb === 'get' ? 'create' : 'get'
+  const { answer } = decide(questionOf(request, other, request.name), world)
+  const right =
+    answer === undefined
+      ? `Cannot determine whether the user has the "${other}" permission.`
+      : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} the "${other}" permission.`
+  if (other === 'get')
+    return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${right}`
+  const verbs =
+    world.minor >= firstOfBothVerbs
+      ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)'
+      : 'the "get" permission'
+  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${verbs}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${right}`
+}
+
+/** The questions that the server asks its authorizer of a request, in their order. */
+export function authorizationQuestions(
+  request: TraceRequest,
+  minor: number = firstOfBothVerbs,
+): readonly AuthorizationQuestion[] {
+  const asked = [questionOf(request, request.verb, nameInUrl(request))]
+  const isCreatedByWrite = request.operation === 'CREATE' && request.verb !== 'create'
+  const isStreamByGet = isStream(request) && request.verb === 'get' && minor >= firstOfBothVerbs
+  return isCreatedByWrite || isStreamByGet ? [...asked, questionOf(request, 'create', request.name)] : asked
+}
+
+// A POST names its object in the body alone, except below an object (pods/x/eviction).
+function nameInUrl(request: TraceRequest): string {
+  const isPost = request.verb === 'create' && request.subresource === ''
+  return isPost || request.verb === 'deletecollection' ? '' : request.name
+}
+
+function questionOf(request: TraceRequest, verb: string, name: string): AuthorizationQuestion {
+  const { group, resource } = request.resource
+  // The POST of a Namespace is a request of the cluster; all others on one carry its name.
+  const isNewNamespace = group === '' && resource === 'namespaces' && name === ''
+  return {
+    kind: 'resource',
+    subject: request.user,
+    verb,
+    resource: {
+      group,
+      resource,
+      subresource: request.subresource,
+      namespace: isNewNamespace ? '' : request.namespace,
+      name,
+      fieldSelector: '',
+      labelSelector: '',
+    },
+  }
+}
+
+/**
+ * Whether the user may make the request: by the answer of a review where there is one, else by the roles
+ * and bindings of the cluster. A write that creates (apply, PUT) is asked for `create` too.
+ */
+export function authorize(request: TraceRequest, world: World): GateResult {
+  const steps: TraceStep[] = []
+  const gaps: AppErrorBody[] = []
+  const assumptions = new Set<string>()
+  if (isStream(request)) assumptions.add(streamText(request, world))
+  for (const question of authorizationQuestions(request, world.minor)) {
+    const decided = decide(question, world)
+    const step = stepOf(question, decided)
+    steps.push(step)
+    for (const gap of decided.gaps) if (step.outcome === 'unknown') gaps.push(gap)
+    if (decided.isLocal && step.outcome !== 'unknown')
+      assumptions.add('Authorization is predicted from RBAC only. Other authorizers may decide differently.')
+    if (step.status !== undefined)
+      return { steps, object: request.object, denied: step.status, assumptions: [...assumptions], gaps }
+  }
+  return { steps, object: request.object, assumptions: [...assumptions], gaps }
+}
+
+/** The step that decides of `authorize`. */
+export function authorizationStep(request: TraceRequest, world: World): TraceStep {
+  const { steps } = authorize(request, world)
+  const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
+  if (decisive === undefined) throw new Error('A request needs at least one authorization check.')
+  return decisive
+}
+
+interface Decided {
+  readonly answer: AuthorizationAnswer | undefined
+  readonly isLocal: boolean
+  readonly decidedBy?: RbacDecision['decidedBy']
+  readonly gaps: readonly AppErrorBody[]
+  readonly why: string
+}
+
+function decide(question: AuthorizationQuestion, world: World): Decided {
+  const review = world.authorize(question)
+  if (review !== undefined) return { answer: review, isLocal: false, gaps: [], why: '' }
+  const local = decideByRbac(world, question)
+  const { username, groups } = question.subject
+  if (username === '') {
+    const why = 'The API server did not identify the user, and the access review returned no result.'
+    return { answer: undefined, isLocal: true, gaps: [], why }
+  }
+  const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
+  if (isNode && local.answer?.decision === 'noOpinion') {
+    const why = 'No RBAC role allows this action, and the Node authorizer’s decision cannot be predicted.'
+    return { answer: undefined, isLocal: true, gaps: [], why }
+  }
+  return { ...local, isLocal: true }
+}
+
+function stepOf(question: AuthorizationQuestion, decided: Decided): TraceStep {
+  const { answer, isLocal } = decided
+  const kind = isLocal ? (decided.decidedBy?.kind ?? 'RBAC') : 'SubjectAccessReview'
+  const base = {
+    phase: 'authorization' as const,
+    kind,
+    name: decided.decidedBy?.name ?? '',
+    round: 0,
+    certainty: certaintyOf(answer, isLocal),
+    access: { user: nameOf(question) },
+    ...(decided.decidedBy?.field ? { field: decided.decidedBy.field } : {}),
+  }
+  const user = nameOf(question)
+  const action = `${question.verb} ${targetOf(question)}`
+  if (answer === undefined)
+    return {
+      ...base,
+      outcome: 'unknown',
+      reason: `Cannot determine whether ${user} can ${action}. ${decided.why}`,
+    }
+  if (answer.decision === 'allow')
+    return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(answer, isLocal)}` }
+  const why = isLocal ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
+  const status = forbiddenAccess(question, answer)
+  return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${why}`, status }
+}
+
+function nameOf({ subject }: AuthorizationQuestion): string {
+  return subject.username === '' ? 'current user' : subject.username
+}
+
+const certaintyOf = (answer: AuthorizationAnswer | undefined, isLocal: boolean): Certainty =>
+  answer === undefined ? 'unknown' : isLocal ? 'predicted' : 'observed'
+
+function allowedReason(answer: AuthorizationAnswer, isLocal: boolean): string {
+  if (answer.reason !== '') return answer.reason
+  return isLocal ? 'Members of system:masters have full access.' : 'Allowed by an access review.'
+}
+
+function targetOf(question: AuthorizationQuestion): string {
+  if (question.kind === 'path') return question.path
+  const { group, resource, subresource, namespace, name } = question.resource
+  const combined = subresource === '' ? resource : `${resource}/${subresource}`
+  const qualified = group === '' ? combined : `${combined}.${group}`
+  const named = name === '' ? '' : ` "${name}"`
+  return `${qualified}${named}${namespace === '' ? '' : ` in namespace ${namespace}`}`
+}
+
+/**
+ * The server's answer to a request that is not authorized. Source: apiserver,
+ * pkg/endpoints/handlers/responsewriters/errors.go.
+ */
+function forbiddenAccess(question: AuthorizationQuestion, answer: AuthorizationAnswer): TraceStatus {
+  const user = JSON.stringify(question.subject.username)
+  const said = answer.reason === '' ? '' : `: ${answer.reason}`
+  if (question.kind === 'path') {
+    const text = `User ${user} cannot ${question.verb} path ${JSON.stringify(question.path)}`
+    return { code: 403, reason: 'Forbidden', message: `forbidden: ${sanitized(text)}${said}` }
+  }
+  const { group, resource, subresource, namespace, name } = question.resource
+  const combined = JSON.stringify(subresource === '' ? resource : `${resource}/${subresource}`)
+  const scope = namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`
+  const text = `User ${user} cannot ${question.verb} resource ${combined} in API group ${JSON.stringify(group)} ${scope}`
+  return forbidden({ group, resource }, name, `${sanitized(text)}${said}`)
+}
+
+const sanitized = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')

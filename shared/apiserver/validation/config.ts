@@ -1,0 +1,91 @@
+import { sameJson } from '#shared/apiserver/go/index.ts'
+import { tooLong } from '#shared/apiserver/schema/problem.ts'
+import { byteLength, isMapping } from '#shared/kube/index.ts'
+import type { Field } from './field.ts'
+import { configKey } from './formats.ts'
+import { type Check, entries, immutable, type Result, type Rule, required, validate } from './rules.ts'
+
+const maxBytes = 1024 * 1024
+
+const keys: Check = entries(key => field => configKey(field.withValue(key)))
+
+const totalSize = (map: Field, sizeOf: (text: string) => number): number =>
+  map.keys.reduce((sum, key) => sum + sizeOf(map.key(key).text), 0)
+
+const decodedSize = (base64: string): number =>
+  Math.floor((base64.length * 3) / 4) - (base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0)
+
+/** With `immutable: true`, the data cannot change and the flag cannot be removed. */
+const frozen: Check = object =>
+  object.get('immutable').old === true &&
+  ['immutable', 'data', 'binaryData']
+    .map(name => object.get(name))
+    .map(
+      field =>
+        !sameJson(field.value ?? {}, field.old ?? {}) &&
+        field.forbidden('field is immutable when `immutable` is set'),
+    )
+
+export const configMap: Rule = [
+  frozen,
+  {
+    data: [
+      keys,
+      entries(
+        key => field =>
+          field.root.get('binaryData').has(key) &&
+          field.invalid('duplicate of key present in binaryData', key),
+      ),
+    ],
+    binaryData: keys,
+  },
+  object =>
+    totalSize(object.get('data'), byteLength) + totalSize(object.get('binaryData'), decodedSize) > maxBytes &&
+    tooLong('[]', maxBytes),
+]
+
+/** The API server adds the JSON parser's message, which can quote the Secret. This one does not. */
+function dockerConfig(entry: Field): Result {
+  if (!entry.isSet) return entry.required()
+  try {
+    const parsed: unknown = JSON.parse(atob(entry.text))
+    if (parsed === null || isMapping(parsed)) return false
+  } catch {
+    // Reported below.
+  }
+  return entry.invalid('must be a JSON object', '<secret contents redacted>')
+}
+
+function keysOfType(secret: Field): Result {
+  const data = secret.get('data')
+  const missing = (...names: readonly string[]): Result =>
+    names.map(name => !data.keys.includes(name) && data.key(name).required())
+  switch (secret.get('type').text) {
+    case 'kubernetes.io/service-account-token':
+      return validate(
+        required(),
+        secret.get('metadata.annotations').key('kubernetes.io/service-account.name'),
+      )
+    case 'kubernetes.io/dockercfg':
+      return dockerConfig(data.key('.dockercfg'))
+    case 'kubernetes.io/dockerconfigjson':
+      return dockerConfig(data.key('.dockerconfigjson'))
+    case 'kubernetes.io/basic-auth':
+      return (
+        !data.keys.some(key => key === 'username' || key === 'password') && missing('username', 'password')
+      )
+    case 'kubernetes.io/ssh-auth':
+      return validate(required(), data.key('ssh-privatekey'))
+    case 'kubernetes.io/tls':
+      return missing('tls.crt', 'tls.key')
+    default:
+      return false
+  }
+}
+
+export const secret: Rule = [
+  { type: immutable },
+  frozen,
+  { data: [keys, data => totalSize(data, decodedSize) > maxBytes && tooLong('data', maxBytes)] },
+  keysOfType,
+]

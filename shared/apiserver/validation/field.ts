@@ -1,0 +1,124 @@
+import {
+  duplicate,
+  type FieldProblem,
+  forbidden,
+  invalid,
+  required,
+} from '#shared/apiserver/schema/problem.ts'
+import { at, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
+import type { Amount } from '#shared/quantity/quantity.ts'
+import { amountOf } from '#shared/quantity/resourceList.ts'
+
+/** What the rules know about the request besides the object. */
+export interface Context {
+  readonly minor: number
+  readonly isUpdate: boolean
+  readonly isDryRun: boolean
+  /** Rules add the server settings that a denial depends on. */
+  readonly assumptions: Set<string>
+}
+
+/** Absent, or an empty string, list or map. */
+export const isEmpty = (value: unknown): boolean =>
+  (value ?? '') === '' || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)
+
+/** A value in the validated object, with the path that the API server reports for it. */
+export class Field {
+  readonly value: unknown
+  /** The value at the same path in the stored object. */
+  readonly old: unknown
+  readonly path: string
+  readonly context: Context
+  readonly parent: Field
+
+  constructor(value: unknown, old: unknown, path: string, context: Context, parent?: Field) {
+    this.value = value ?? undefined
+    this.old = old ?? undefined
+    this.path = path
+    this.context = context
+    this.parent = parent ?? this
+  }
+
+  get root(): Field {
+    return this.parent === this ? this : this.parent.root
+  }
+
+  get isSet(): boolean {
+    return this.value !== undefined
+  }
+
+  get isEmpty(): boolean {
+    return isEmpty(this.value)
+  }
+
+  get text(): string {
+    return stringOf(this.value)
+  }
+
+  /** NaN if the value is not a number, so every comparison with it is false. */
+  get number(): number {
+    return typeof this.value === 'number' || typeof this.value === 'bigint' ? Number(this.value) : Number.NaN
+  }
+
+  get amount(): Amount | null {
+    return amountOf(this.value)
+  }
+
+  get items(): readonly Field[] {
+    const old = listOf(this.old)
+    return listOf(this.value).map((item, index) => this.#child(item, old[index], `${this.path}[${index}]`))
+  }
+
+  get keys(): readonly string[] {
+    return Object.keys(fieldsOf(this.value))
+  }
+
+  /** A field of a struct. `path` may contain dots. */
+  get(path: string): Field {
+    const dot = path.indexOf('.')
+    if (dot >= 0) return this.get(path.slice(0, dot)).get(path.slice(dot + 1))
+    return this.#child(at(this.value, path), at(this.old, path), this.path ? `${this.path}.${path}` : path)
+  }
+
+  /** An entry of a map. */
+  key(key: string): Field {
+    return this.#child(at(this.value, key), at(this.old, key), `${this.path}[${key}]`)
+  }
+
+  has(name: string): boolean {
+    return isMapping(this.value) && (at(this.value, name) ?? null) !== null
+  }
+
+  is(...values: readonly unknown[]): boolean {
+    return values.includes(this.value)
+  }
+
+  withValue(value: unknown): Field {
+    return new Field(value, this.old, this.path, this.context, this.parent)
+  }
+
+  /** The API server reports some fields under a path that differs from the JSON path. */
+  withPath(path: string): Field {
+    return new Field(this.value, this.old, path, this.context, this.parent)
+  }
+
+  invalid(detail: string, shown: unknown = this.value): FieldProblem {
+    return invalid(this.path, shown, detail)
+  }
+
+  required(detail = ''): FieldProblem {
+    return required(this.path, detail)
+  }
+
+  forbidden(detail: string): FieldProblem {
+    return forbidden(this.path, detail)
+  }
+
+  duplicate(shown: unknown = this.value): FieldProblem {
+    return duplicate(this.path, shown)
+  }
+
+  #child(value: unknown, old: unknown, path: string): Field {
+    return new Field(value, old, path, this.context, this)
+  }
+}

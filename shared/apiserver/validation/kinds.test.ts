@@ -1,0 +1,203 @@
+import { describe, expect, it } from 'vitest'
+import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
+import { objectOf } from '#shared/kube/index.ts'
+import { validateKind } from './kinds.ts'
+
+const groups: Readonly<Record<string, string>> = { Deployment: 'apps', Job: 'batch', CronJob: 'batch' }
+
+function run(name: string, fields: object, old?: object, options: object = {}) {
+  const kind = { group: groups[name] ?? '', version: 'v1', kind: name }
+  const complete = (part: object) => withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
+  return validateKind({
+    ...{ kind, schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`, subresource: '', minor: 36 },
+    ...{
+      object: complete(fields),
+      old: old === undefined ? null : complete(old),
+      isDryRun: false,
+      isPatch: false,
+    },
+    ...options,
+  })
+}
+
+const problems = (...args: Parameters<typeof run>): readonly string[] =>
+  run(...args).problems.map(({ message }) => message)
+const fields = (...args: Parameters<typeof run>): readonly string[] =>
+  run(...args).problems.map(({ field }) => field)
+
+const form =
+  "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')"
+
+it.each([
+  ['.a-B_1.txt', []],
+  ['a/b~c', [form]],
+  ['', [form]],
+  ['..', ["must not be '..'"]],
+  ['.', ["must not be '.'"]],
+  ['..a', ["must not start with '..'"]],
+  ['../a', [form, "must not start with '..'"]],
+  ['k'.repeat(254), ['must be no more than 253 characters']],
+])('a key %j of a ConfigMap or a Secret is a name of a file', (key, faults) => {
+  for (const kind of ['ConfigMap', 'Secret'])
+    expect(problems(kind, { data: { [key]: 'eA==' } })).toEqual(
+      faults.map(fault => `data[${key}]: Invalid value: ${JSON.stringify(key)}: ${fault}`),
+    )
+})
+
+it('a key is text or bytes, not both', () => {
+  expect(problems('ConfigMap', { data: { a: 'x' }, binaryData: { a: 'eA==', 'b ': '' } })).toEqual([
+    'data[a]: Invalid value: "a": duplicate of key present in binaryData',
+    `binaryData[b ]: Invalid value: "b ": ${form}`,
+  ])
+})
+
+const isFixed = 'Forbidden: field is immutable when `immutable` is set'
+
+it.each([
+  ['ConfigMap', { data: { a: '2' } }, { data: { a: '1' } }, []],
+  ['ConfigMap', { immutable: true, data: {} }, { immutable: true }, []],
+  [
+    'ConfigMap',
+    { immutable: true, data: { a: '2' } },
+    { immutable: true, data: { a: '1' } },
+    [`data: ${isFixed}`],
+  ],
+  [
+    'ConfigMap',
+    { binaryData: { a: '' } },
+    { immutable: true },
+    [`immutable: ${isFixed}`, `binaryData: ${isFixed}`],
+  ],
+  ['Secret', { data: { a: 'eA==' } }, { immutable: true }, [`immutable: ${isFixed}`, `data: ${isFixed}`]],
+  ['Secret', { type: 'b' }, { type: 'a' }, ['type: Invalid value: "b": field is immutable']],
+] as const)('%s %j in place of %j', (kind, now, old, expected) => {
+  expect(problems(kind, now, old)).toEqual(expected)
+})
+
+const container = { name: 'a', image: 'i' }
+const podSpec = { containers: [container] }
+
+const deployment = (spec: object, pod: object = podSpec) => ({
+  spec: {
+    selector: { matchLabels: { a: 'b' } },
+    template: { metadata: { labels: { a: 'b' } }, spec: pod },
+    ...spec,
+  },
+})
+
+it.each([
+  [deployment({ replicas: -1 }), 'spec.replicas: Invalid value: -1: must be greater than or equal to 0'],
+  [
+    deployment({ selector: { matchLabels: { a: 'c' } } }),
+    'spec.template.metadata.labels: Invalid value: {"a":"b"}: `selector` does not match template `labels`',
+  ],
+  [
+    deployment({}, { ...podSpec, volumes: [{ name: 'y', emptyDir: {}, hostPath: {} }] }),
+    'spec.template.spec.volumes[0].hostPath: Forbidden: may not specify more than 1 volume type',
+  ],
+])('denies the Deployment %j', (object, message) => {
+  expect(problems('Deployment', object)).toEqual([message])
+})
+
+it.each([
+  [{}, ['spec.ports: Required value']],
+  [{ ports: [] }, ['spec.ports: Required value']],
+  [{ type: 'ExternalName', externalName: 'example.com.' }, []],
+  [{ clusterIP: 'None' }, []],
+  [{ ports: [{ port: 80 }] }, []],
+  [
+    { ports: [{ port: 99999, targetPort: 80 }] },
+    ['spec.ports[0].port: Invalid value: 99999: must be between 1 and 65535, inclusive'],
+  ],
+])('checks the ports of the Service %j', (spec, expected) => {
+  expect(problems('Service', { spec })).toEqual(expected)
+})
+
+it('checks the node port range only outside dry runs, and states the assumption', () => {
+  const service = { spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 8080 }] } }
+  expect(run('Service', service).assumptions).toEqual([expect.stringContaining('--service-node-port-range')])
+  expect(problems('Service', service, undefined, { isDryRun: true })).toEqual([])
+  expect(problems('Service', service, service)).toEqual([])
+})
+
+it.each([
+  ['@hourly', true],
+  ['@every 90m', true],
+  ['0 */6 ? JAN-jun,12 sun', true],
+  ['5/10 * * * *', true],
+  ['0 24 * * *', false],
+  ['0 0 * * 7', false],
+  ['*/0 * * * *', false],
+  ['@reboot', false],
+  ['TZ=UTC 0 0 * * *', false],
+])('the schedule %j is valid: %s', (schedule, isValid) => {
+  const jobTemplate = { spec: { template: { spec: { ...podSpec, restartPolicy: 'Never' } } } }
+  expect(fields('CronJob', { spec: { schedule, jobTemplate } })).toEqual(isValid ? [] : ['spec.schedule'])
+})
+
+describe('updates', () => {
+  it('cannot change a selector', () => {
+    const old = deployment({ selector: { matchLabels: { a: 'b', c: 'd' } } })
+    for (const isPatch of [false, true])
+      expect(problems('Deployment', deployment({}), old, { isPatch })).toEqual([
+        'spec.selector: Invalid value: {"matchLabels":{"a":"b"}}: field is immutable',
+      ])
+  })
+
+  it('tolerate a problem that the stored object has', () => {
+    const pod = { ...podSpec, hostname: 'Not_valid' }
+    expect(fields('Deployment', deployment({ replicas: -1 }, pod), deployment({}, pod))).toEqual([
+      'spec.replicas',
+    ])
+  })
+
+  it('compare quantities by value', () => {
+    const claim = (storage: string) => ({
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
+    })
+    const bound = { ...claim('1Gi'), status: { phase: 'Bound', capacity: { storage: '1Gi' } } }
+    expect(fields('PersistentVolumeClaim', claim('1073741824'), claim('1Gi'))).toEqual([])
+    expect(fields('PersistentVolumeClaim', claim('2Gi'), claim('1Gi'))).toEqual(['spec'])
+    expect(fields('PersistentVolumeClaim', claim('2Gi'), bound)).toEqual([])
+    expect(fields('PersistentVolumeClaim', claim('1Mi'), bound)).toEqual(['spec.resources.requests.storage'])
+  })
+
+  it('compare other strings exactly, even if they look like quantities', () => {
+    const pod = (value: string, cpu: string) => ({
+      spec: { containers: [{ ...container, env: [{ name: 'V', value }], resources: { limits: { cpu } } }] },
+    })
+    expect(fields('Pod', pod('1.1', '1000m'), pod('1.1', '1'))).toEqual([])
+    expect(fields('Pod', pod('1.10', '1'), pod('1.1', '1'))).toEqual(['spec'])
+    const versioned = (version: string) =>
+      deployment({
+        selector: { matchLabels: { version } },
+        template: { metadata: { labels: { version } }, spec: podSpec },
+      })
+    expect(fields('Deployment', versioned('1.10'), versioned('1.1'))).toEqual(['spec.selector'])
+  })
+
+  it('keep what the cluster added to a Pod if they are patches', () => {
+    const stored = {
+      spec: {
+        ...{ nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], volumes: [{ name: 'token' }] },
+        containers: [
+          { name: 'proxy', image: 'p' },
+          { ...container, volumeMounts: [{ name: 'token', mountPath: '/t' }] },
+        ],
+      },
+    }
+    const withContainer = (change: object) => ({ spec: { containers: [{ ...container, ...change }] } })
+    expect(fields('Pod', withContainer({ image: 'j' }), stored, { isPatch: true })).toEqual([])
+    expect(fields('Pod', withContainer({ args: ['x'] }), stored, { isPatch: true })).toEqual(['spec'])
+    expect(fields('Pod', withContainer({}), stored)).toEqual(['spec.containers'])
+  })
+})
+
+it('checks only the written part of a subresource, and reports it as not modeled', () => {
+  const pod = { spec: { containers: [{ name: 'a' }], ephemeralContainers: [{ name: 'debug' }] } }
+  const old = { spec: podSpec }
+  expect(run('Pod', pod, old, { subresource: 'status' })).toMatchObject({ isModeled: false, problems: [] })
+  expect(fields('Pod', pod, old, { subresource: 'ephemeralcontainers' })).toEqual([
+    'spec.ephemeralContainers[0].image',
+  ])
+})

@@ -1,0 +1,151 @@
+import { isAddress } from '#shared/apiserver/schema/addresses.ts'
+import { subdomainFaults } from '#shared/kube/index.ts'
+import type { Field } from './field.ts'
+import {
+  cidr,
+  dnsSubdomain,
+  format,
+  isText,
+  labelSelector,
+  parseCidr,
+  pathSegment,
+  portName,
+  portNumber,
+  portNumberOrName,
+  serviceName,
+} from './formats.ts'
+import {
+  each,
+  fields,
+  invalidIf,
+  onCreate,
+  oneOf,
+  type Result,
+  type Rule,
+  required,
+  validate,
+  when,
+} from './rules.ts'
+
+const host = when(
+  ({ text }) => text.includes('*'),
+  invalidIf(
+    ({ text }) => !text.startsWith('*.') || subdomainFaults(text.slice(2)).length > 0,
+    "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')",
+  ),
+  dnsSubdomain,
+)
+
+function backend(field: Field): Result {
+  if (field.has('resource'))
+    return field.has('service')
+      ? field.invalid('cannot set both resource and service backends', '')
+      : validate(
+          { apiGroup: dnsSubdomain, ...fields('kind name', required(pathSegment)) },
+          field.get('resource'),
+        )
+  if (!field.has('service')) return field.invalid('resource or service backend is required', '')
+  const port = field.get('service.port')
+  return [
+    validate(required(serviceName), field.get('service.name')),
+    port.isEmpty && field.required('port name or number is required'),
+    port.keys.length > 1
+      ? field.invalid('cannot set both port name & port number', '')
+      : validate({ name: portName, number: portNumber }, port),
+  ]
+}
+
+const literalPath = format(path => [
+  !path.startsWith('/') && 'must be an absolute path',
+  ...['//', '/./', '/../', '%2f', '%2F'].map(part => path.includes(part) && `must not contain '${part}'`),
+  ...['/..', '/.'].map(end => path.endsWith(end) && `cannot end with '${end}'`),
+])
+
+function ingressPath(field: Field): Result {
+  const [type, path] = [field.get('pathType'), field.get('path')]
+  if (!type.isSet) return type.required('pathType must be specified')
+  return [
+    type.is('Exact', 'Prefix') && literalPath(path.withValue(path.text)),
+    type.is('ImplementationSpecific') &&
+      path.isSet &&
+      !path.text.startsWith('/') &&
+      path.invalid('must be an absolute path'),
+    validate(oneOf('Exact', 'ImplementationSpecific', 'Prefix'), type),
+    backend(field.get('backend')),
+  ]
+}
+
+function classAnnotation(className: Field): Result {
+  const annotation = className.root.get('metadata.annotations').key('kubernetes.io/ingress.class')
+  return (
+    annotation.isSet &&
+    !annotation.is(className.value) &&
+    annotation
+      .withPath('annotations.kubernetes.io/ingress.class')
+      .invalid('must match `ingressClassName` when both are specified')
+  )
+}
+
+export const ingress: Rule = {
+  spec: [
+    spec =>
+      spec.get('rules').isEmpty &&
+      !spec.has('defaultBackend') &&
+      spec.invalid('either `defaultBackend` or `rules` must be specified', null),
+    {
+      defaultBackend: backend,
+      rules: each({
+        host: [invalidIf(({ text }) => isAddress(text, true), 'must be a DNS name, not an IP address'), host],
+        http: { paths: required(each(ingressPath)) },
+      }),
+      tls: each({ hosts: each(host), secretName: dnsSubdomain }),
+      ingressClassName: [dnsSubdomain, onCreate(classAnnotation)],
+    },
+  ],
+}
+
+function endPort(end: Field): Result {
+  const port = end.parent.get('port')
+  if (!port.isSet) return end.invalid('may not be specified when `port` is not specified')
+  if (isText(port)) return end.invalid('may not be specified when `port` is non-numeric')
+  return [
+    end.number < port.number && end.invalid('must be greater than or equal to `port`', port.value),
+    portNumber(end),
+  ]
+}
+
+function isOutsideBlock(exception: Field): boolean {
+  const [outer, inner] = [parseCidr(exception.parent.parent.get('cidr').text), parseCidr(exception.text)]
+  if (outer === null || inner === null) return false
+  return inner.length <= outer.length || !inner.bits.startsWith(outer.bits.slice(0, outer.length))
+}
+
+const peers = each([
+  {
+    ...fields('podSelector namespaceSelector', labelSelector),
+    ipBlock: {
+      cidr: required(cidr),
+      except: each([cidr, invalidIf(isOutsideBlock, 'must be a strict subset of `cidr`')]),
+    },
+  },
+  peer => peer.isEmpty && peer.required('must specify a peer'),
+  peer =>
+    peer.has('ipBlock') &&
+    peer.keys.length > 1 &&
+    peer.forbidden('may not specify both ipBlock and another peer'),
+])
+
+const ports = each({ protocol: oneOf('TCP', 'UDP', 'SCTP'), port: portNumberOrName, endPort })
+
+export const networkPolicy: Rule = {
+  spec: {
+    podSelector: labelSelector,
+    ingress: each({ ports, from: peers }),
+    egress: each({ ports, to: peers }),
+    policyTypes: when(
+      list => list.items.length > 2,
+      list => list.invalid('may not specify more than two policyTypes'),
+      each(oneOf('Ingress', 'Egress')),
+    ),
+  },
+}

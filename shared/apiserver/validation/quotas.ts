@@ -1,0 +1,205 @@
+import { stringsOf } from '#shared/kube/index.ts'
+import type { Field } from './field.ts'
+import { qualifiedName } from './formats.ts'
+import {
+  allowsOvercommit,
+  computeResources,
+  containerResourceName,
+  isQuotaResource,
+  resourceName,
+  resourceQuantity,
+} from './resources.ts'
+import {
+  compareQuantities,
+  each,
+  entries,
+  fields,
+  forbidden,
+  invalidIf,
+  isSame,
+  onUpdate,
+  optional,
+  type Result,
+  type Rule,
+  unique,
+  validate,
+  when,
+  withDefault,
+} from './rules.ts'
+
+const flagScopes = [
+  'Terminating',
+  'NotTerminating',
+  'BestEffort',
+  'NotBestEffort',
+  'CrossNamespacePodAffinity',
+]
+const knownScopes = [...flagScopes, 'PriorityClass', 'VolumeAttributesClass']
+
+function scopeApplies(scope: string, resource: string): boolean {
+  if (!isQuotaResource(resource) || !knownScopes.includes(scope)) return true
+  if (scope === 'VolumeAttributesClass')
+    return ['persistentvolumeclaims', 'requests.storage'].includes(resource)
+  return resource === 'pods' || (scope !== 'BestEffort' && computeResources.test(resource))
+}
+
+function scopeProblems(list: Field, names: readonly string[]): Result {
+  const scopes = new Set(names)
+  const resources = list.root.get('spec.hard').keys
+  return [
+    knownScopes.some(scope => scopes.has(scope) && resources.some(name => !scopeApplies(scope, name))) &&
+      list.invalid('unsupported scope applied to resource'),
+    knownScopes.some(scope => scopes.has(scope) && scopes.has(`Not${scope}`)) &&
+      list.invalid('conflicting scopes'),
+  ]
+}
+
+/** The API server reports these problems without the index of the expression. */
+function scopeExpression(expression: Field): Result {
+  const { path } = expression.parent
+  const field = (name: string): Field => expression.withPath(path).get(name)
+  const [scope, operator, values] = [field('scopeName'), field('operator'), field('values')]
+  return [
+    !scope.is(...knownScopes) && scope.invalid('unsupported scope'),
+    scope.is(...flagScopes) &&
+      !operator.is('Exists') &&
+      operator.invalid(
+        "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
+      ),
+    operator.is('In', 'NotIn')
+      ? values.isEmpty &&
+        values.required("must be at least one value when `operator` is 'In' or 'NotIn' for scope selector")
+      : operator.is('Exists', 'DoesNotExist')
+        ? !values.isEmpty &&
+          values.invalid("must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector")
+        : operator.invalid('not a valid selector operator'),
+  ]
+}
+
+const sortedSet = (list: unknown): readonly string[] => [...new Set(stringsOf(list))].sort()
+
+export const resourceQuota: Rule = {
+  spec: {
+    hard: entries(name => [
+      resourceName(name),
+      field =>
+        !name.includes('/') &&
+        !isQuotaResource(name) &&
+        field.invalid('must be a standard resource for quota', name),
+      resourceQuantity(name),
+    ]),
+    scopes: [
+      invalidIf(list => list.items.some(scope => !scope.is(...knownScopes)), 'unsupported scope'),
+      list => scopeProblems(list, stringsOf(list.value)),
+      withDefault(
+        [],
+        onUpdate(
+          invalidIf(({ value, old }) => !isSame(sortedSet(value), sortedSet(old)), 'field is immutable'),
+        ),
+      ),
+    ],
+    'scopeSelector.matchExpressions': [
+      each(scopeExpression),
+      list =>
+        scopeProblems(
+          list,
+          list.items.map(item => item.get('scopeName').text),
+        ),
+    ],
+  },
+}
+
+/** The lower field, the higher field, the reported field and the field whose value is shown. */
+const limitOrder = [
+  ['min', 'max', 'min', 'min', 'min value %s is greater than max value %s'],
+  [
+    'min',
+    'defaultRequest',
+    'defaultRequest',
+    'defaultRequest',
+    'min value %s is greater than default request value %s',
+  ],
+  [
+    'defaultRequest',
+    'max',
+    'defaultRequest',
+    'defaultRequest',
+    'default request value %s is greater than max value %s',
+  ],
+  [
+    'defaultRequest',
+    'default',
+    'defaultRequest',
+    'defaultRequest',
+    'default request value %s is greater than default limit value %s',
+  ],
+  ['min', 'default', 'default', 'min', 'min value %s is greater than default value %s'],
+  ['default', 'max', 'default', 'max', 'default value %s is greater than max value %s'],
+] as const
+
+const limitFields = 'max min default defaultRequest maxLimitRequestRatio'
+
+function limitValues(limit: Field, name: string): Result {
+  const entry = (field: string): Field => limit.get(field).key(name)
+  const [ratio, request, byDefault] = [
+    entry('maxLimitRequestRatio'),
+    entry('defaultRequest'),
+    entry('default'),
+  ]
+  const asNumber = ({ amount }: Field): number =>
+    amount === null ? Number.NaN : Number(amount.unscaled) * 10 ** amount.exponent
+  const spread = asNumber(entry('max')) / asNumber(entry('min'))
+  return [
+    limitOrder.map(
+      ([low, high, reported, shown, text]) =>
+        compareQuantities(entry(low).value, entry(high).value) > 0 &&
+        entry(reported).invalid(
+          text.replace('%s', entry(low).text).replace('%s', entry(high).text),
+          entry(shown).value,
+        ),
+    ),
+    asNumber(ratio) < 1 && ratio.invalid(`ratio ${ratio.text} is less than 1`),
+    // The margin absorbs floating-point error.
+    asNumber(ratio) - spread > 1e-9 &&
+      ratio.invalid(`ratio ${ratio.text} is greater than max/min = ${spread.toFixed(6)}`),
+    !allowsOvercommit(name) &&
+      Math.abs(compareQuantities(request.value, byDefault.value)) > 0 &&
+      request.invalid(
+        `default value ${byDefault.text} must equal to defaultRequest value ${request.text} in ${name}`,
+      ),
+  ]
+}
+
+function limitRangeItem(limit: Field): Result {
+  const type = limit.get('type')
+  const names = new Set(limitFields.split(' ').flatMap(field => limit.get(field).keys))
+  const nameRule = type.is('Pod', 'Container') ? containerResourceName : resourceName
+  return [
+    validate(fields(limitFields, entries(nameRule)), limit),
+    type.is('Pod') &&
+      validate(
+        fields('default defaultRequest', optional(forbidden("may not be specified when `type` is 'Pod'"))),
+        limit,
+      ),
+    type.is('PersistentVolumeClaim') &&
+      !limit.get('min').has('storage') &&
+      !limit.get('max').has('storage') &&
+      limit
+        .get('limits')
+        .required('either minimum or maximum storage value is required, but neither was provided'),
+    [...names].map(name => limitValues(limit, name)),
+  ]
+}
+
+const limitType = when(
+  type => validate(qualifiedName, type).length > 0 || type.text.includes('/'),
+  qualifiedName,
+  invalidIf(
+    type => !type.is('Pod', 'Container', 'PersistentVolumeClaim'),
+    'must be a standard limit type or fully qualified',
+  ),
+)
+
+export const limitRange: Rule = {
+  'spec.limits': [each([{ type: limitType }, limitRangeItem]), unique('type')],
+}

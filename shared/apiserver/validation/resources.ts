@@ -1,0 +1,69 @@
+import { qualifiedNameFaults } from '#shared/kube/index.ts'
+import { milliValue } from '#shared/quantity/resourceList.ts'
+import type { Field } from './field.ts'
+import { type Check, compareQuantities, entries, fields, invalidIf, type Rule } from './rules.ts'
+
+export const computeResources = /^((requests|limits)\.)?(cpu|memory)$/
+const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/
+const objectCounts =
+  /^(pods|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims)$/
+const otherQuotaResources =
+  /^(((requests|limits)\.)?ephemeral-storage|requests\.storage|(requests\.)?hugepages-.*)$/
+
+export const isQuotaResource = (name: string): boolean =>
+  [computeResources, objectCounts, otherQuotaResources].some(pattern => pattern.test(name))
+
+const isExtended = (name: string): boolean => name.includes('/') && !name.includes('kubernetes.io/')
+
+/** Whether the request may be lower than the limit. */
+export const allowsOvercommit = (name: string): boolean => !isExtended(name) && !name.startsWith('hugepages-')
+
+export const resourceName =
+  (name: string): Check =>
+  field => {
+    const faults = qualifiedNameFaults(name)
+    if (faults.length > 0) return faults.map(fault => field.invalid(fault, name))
+    const isKnown = name.includes('/') || name === 'storage' || isQuotaResource(name)
+    return !isKnown && field.invalid('must be a standard resource type or fully qualified', name)
+  }
+
+export const containerResourceName = (name: string): Rule => [
+  resourceName(name),
+  field =>
+    !name.includes('/') &&
+    !containerResources.test(name) &&
+    field.invalid('must be a standard resource for containers', name),
+]
+
+export const resourceQuantity = (name: string): Rule => [
+  invalidIf(field => compareQuantities(field.value, 0) < 0, 'must be greater than or equal to 0'),
+  invalidIf(
+    ({ amount }) =>
+      (objectCounts.test(name) || (isExtended(name) && !name.startsWith('requests.'))) &&
+      amount !== null &&
+      Number.isSafeInteger(milliValue(amount)) &&
+      milliValue(amount) % 1000 !== 0,
+    'must be an integer',
+  ),
+]
+
+function requestsWithinLimits(resources: Field): ReturnType<Check> {
+  const [requests, limits] = [resources.get('requests'), resources.get('limits')]
+  return requests.keys.map(name => {
+    const [request, limit] = [requests.key(name).value, limits.key(name).value]
+    if (limit === undefined)
+      return !allowsOvercommit(name) && limits.required('Limit must be set for non overcommitable resources')
+    const order = compareQuantities(request, limit)
+    if (!allowsOvercommit(name) && Math.abs(order) > 0)
+      return requests.invalid(`must be equal to ${name} limit of ${limit}`, request)
+    return order > 0 && requests.invalid(`must be less than or equal to ${name} limit of ${limit}`, request)
+  })
+}
+
+export const resourceRequirements: Rule = [
+  fields(
+    'limits requests',
+    entries(name => [containerResourceName(name), resourceQuantity(name)]),
+  ),
+  requestsWithinLimits,
+]

@@ -1,0 +1,171 @@
+import { type FieldProblem, notSupported } from '#shared/apiserver/schema/problem.ts'
+import { fieldsOf, isMapping } from '#shared/kube/index.ts'
+import { compareScaled as compareAmounts } from '#shared/quantity/quantity.ts'
+import { amountOf } from '#shared/quantity/resourceList.ts'
+import { type Field, isEmpty } from './field.ts'
+
+/** Nested lists are flattened and `false` is dropped, so a check can return `condition && problem`. */
+export type Result = FieldProblem | false | readonly Result[]
+
+export interface Check {
+  (field: Field): Result
+  readonly runsIfAbsent?: true
+}
+
+/**
+ * A check, a list of rules for the same field, or a table of rules by field name. A rule is skipped if
+ * its field is absent, unless it is made with `required` or `withDefault`.
+ */
+export type Rule = Check | readonly Rule[] | { readonly [path: string]: Rule }
+
+export function validate(rule: Rule, field: Field): FieldProblem[] {
+  const problems: FieldProblem[] = []
+  const add = (result: Result): void => {
+    if (result === false) return
+    if ('message' in result) problems.push(result)
+    else result.forEach(add)
+  }
+  const visit = (part: Rule, at: Field): void => {
+    if (typeof part === 'function') add((at.isSet || part.runsIfAbsent === true) && part(at))
+    else if (Array.isArray(part)) for (const inner of part) visit(inner, at)
+    else if (at.isSet) for (const [path, inner] of Object.entries(part)) visit(inner, at.get(path))
+  }
+  visit(rule, field)
+  return problems
+}
+
+const evenIfAbsent = (check: Check): Check => Object.assign(check, { runsIfAbsent: true as const })
+
+/** The field must not be empty. `rule` applies if it is not. */
+export const required = (rule: Rule = [], detail = ''): Check =>
+  evenIfAbsent(field =>
+    field.isEmpty && !isMapping(field.value) ? field.required(detail) : validate(rule, field),
+  )
+
+/** For fields that the API server validates as their Go zero value when they are absent. */
+export const withDefault = (zero: unknown, rule: Rule): Check =>
+  evenIfAbsent(field => validate(rule, field.isSet ? field : field.withValue(zero)))
+
+export const when =
+  (condition: (field: Field) => boolean, rule: Rule, otherwise: Rule = []): Check =>
+  field =>
+    validate(condition(field) ? rule : otherwise, field)
+
+export const optional = (rule: Rule): Check => when(field => !field.isEmpty, rule)
+export const onCreate = (rule: Rule): Check => when(field => !field.context.isUpdate, rule)
+export const onUpdate = (rule: Rule): Check => when(field => field.context.isUpdate, rule)
+
+/** For rules that older releases do not have. */
+export const since = (minor: number, rule: Rule, before: Rule = []): Check =>
+  when(field => field.context.minor >= minor, rule, before)
+
+/** For rules that a server flag or a feature gate can turn off. A denial records the assumption. */
+export const assuming =
+  (assumption: string, rule: Rule): Check =>
+  field => {
+    const problems = validate(rule, field)
+    if (problems.length > 0) field.context.assumptions.add(assumption)
+    return problems
+  }
+
+export const each =
+  (rule: Rule): Check =>
+  field =>
+    field.items.map(item => validate(rule, item))
+
+/** Applies a rule to each entry of a map. */
+export const entries =
+  (rule: (key: string) => Rule): Check =>
+  field =>
+    field.keys.map(key => validate(rule(key), field.key(key)))
+
+/** The same rule for several fields of a table. */
+export const fields = (names: string, rule: Rule): Record<string, Rule> =>
+  Object.fromEntries(names.split(' ').map(name => [name, rule]))
+
+export const reportedAt =
+  (path: (field: Field) => string, rule: Rule): Check =>
+  field =>
+    validate(rule, field.withPath(path(field)))
+
+export const invalidIf =
+  (condition: (field: Field) => boolean, detail: string): Check =>
+  field =>
+    condition(field) && field.invalid(detail)
+
+export const forbidden =
+  (detail: string): Check =>
+  field =>
+    field.forbidden(detail)
+
+export const oneOf =
+  (...values: readonly string[]): Check =>
+  field =>
+    !field.is(...values) && notSupported(field.path, field.value, values)
+
+export const between = (
+  min: number,
+  max: number,
+  detail = `must be between ${min} and ${max}, inclusive`,
+): Check => invalidIf(({ number }) => number < min || number > max, detail)
+
+export const atLeast = (min: number, detail = `must be greater than or equal to ${min}`): Check =>
+  between(min, Number.POSITIVE_INFINITY, detail)
+
+export const nonNegative: Check = atLeast(0)
+
+/** The fields whose key already appeared earlier in the list. Empty keys are ignored. */
+export function repeated(
+  list: readonly Field[],
+  keyOf: (field: Field) => unknown = field => field.value,
+): readonly Field[] {
+  const seen = new Set<unknown>()
+  return list.filter(field => {
+    const key = keyOf(field)
+    return !isEmpty(key) && seen.size === seen.add(key).size
+  })
+}
+
+/** The items of a list must differ in a field. */
+export const unique =
+  (name: string): Check =>
+  field =>
+    repeated(field.items.map(item => item.get(name))).map(value => value.duplicate())
+
+/** NaN if either value is not a quantity. */
+export function compareQuantities(one: unknown, other: unknown): number {
+  const [left, right] = [amountOf(one), amountOf(other)]
+  return left === null || right === null ? Number.NaN : compareAmounts(left, right)
+}
+
+/** The fields of Pods and PVCs that hold a quantity or a map of quantities. */
+const quantityFields = ['limits', 'requests', 'overhead', 'sizeLimit', 'divisor']
+
+/** Equality as the API server defines it for updates: empty equals absent, and the quantity 1Gi equals 1024Mi. */
+export function isSame(
+  one: unknown,
+  other: unknown,
+  ignored: readonly string[] = [],
+  isQuantity = false,
+): boolean {
+  if (one === other) return true
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, index) => isSame(item, other[index], ignored))
+  if (isMapping(one) || isMapping(other)) {
+    const [left, right] = [new Map(Object.entries(fieldsOf(one))), new Map(Object.entries(fieldsOf(other)))]
+    return [...new Set([...left.keys(), ...right.keys()])].every(
+      name =>
+        ignored.includes(name) ||
+        isSame(left.get(name), right.get(name), [], isQuantity || quantityFields.includes(name)),
+    )
+  }
+  // An integer can be a number or a bigint.
+  const isByValue = isQuantity || (typeof one !== 'string' && typeof other !== 'string')
+  return (isEmpty(one) && isEmpty(other)) || (isByValue && compareQuantities(one, other) === 0)
+}
+
+/** Applies on updates that change the field, apart from its `ignored` fields. */
+export const ifChanged = (check: Check, ignored: readonly string[] = []): Check =>
+  evenIfAbsent(field => field.context.isUpdate && !isSame(field.value, field.old, ignored) && check(field))
+
+export const immutable: Check = ifChanged(field => field.invalid('field is immutable'))

@@ -1,0 +1,119 @@
+import { labelValueFaults } from '#shared/kube/index.ts'
+import type { Field } from './field.ts'
+import { dnsLabel, labelSelector, labelValue, qualifiedName } from './formats.ts'
+import {
+  atLeast,
+  between,
+  type Check,
+  each,
+  fields,
+  oneOf,
+  type Result,
+  type Rule,
+  repeated,
+  reportedAt,
+  required,
+  since,
+  validate,
+  withDefault,
+} from './rules.ts'
+
+function nodeRequirement(requirement: Field): Result {
+  const [operator, values] = [requirement.get('operator'), requirement.get('values')]
+  if (operator.is('In', 'NotIn'))
+    return values.isEmpty && values.required("must be specified when `operator` is 'In' or 'NotIn'")
+  if (operator.is('Exists', 'DoesNotExist'))
+    return (
+      !values.isEmpty &&
+      values.forbidden("may not be specified when `operator` is 'Exists' or 'DoesNotExist'")
+    )
+  if (operator.is('Gt', 'Lt'))
+    return (
+      values.items.length !== 1 &&
+      values.required("must be specified single value when `operator` is 'Lt' or 'Gt'")
+    )
+  return operator.invalid('not a valid selector operator')
+}
+
+const nodeTerm = (values: Rule): Rule => ({
+  matchExpressions: each([nodeRequirement, { key: qualifiedName, values }]),
+})
+
+const weight = between(1, 100, 'must be in the range 1-100')
+
+const podTerm: Rule = {
+  ...fields('labelSelector namespaceSelector', labelSelector),
+  namespaces: each(reportedAt(name => `${name.parent.parent.path}.namespace`, dnsLabel)),
+  topologyKey: [required([], 'can not be empty'), qualifiedName],
+}
+
+export const affinity: Rule = {
+  nodeAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: required(
+        each(nodeTerm(since(36, each(labelValue)))),
+        'must have at least one node selector term',
+      ),
+    },
+    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, preference: nodeTerm([]) }),
+  },
+  ...fields('podAffinity podAntiAffinity', {
+    requiredDuringSchedulingIgnoredDuringExecution: each(podTerm),
+    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, podAffinityTerm: podTerm }),
+  }),
+}
+
+function toleration(field: Field): Result {
+  const [operator, effect, value] = [field.get('operator'), field.get('effect'), field.get('value').text]
+  const faults = operator.is('Equal', undefined) ? labelValueFaults(value) : []
+  return [
+    validate(qualifiedName, field.get('key')),
+    !field.has('key') &&
+      !operator.is('Exists') &&
+      operator.invalid(
+        'operator must be Exists when `key` is empty, which means "match all values and all keys"',
+        operator.text,
+      ),
+    field.has('tolerationSeconds') &&
+      !effect.is('NoExecute') &&
+      effect.invalid("effect must be 'NoExecute' when `tolerationSeconds` is set", effect.text),
+    faults.length > 0 && operator.invalid(faults.join(';'), value),
+    operator.is('Exists') &&
+      value !== '' &&
+      operator.invalid("value must be empty when `operator` is 'Exists'", value),
+    // A feature gate enables Lt and Gt.
+    !operator.is('Lt', 'Gt') && validate(oneOf('Equal', 'Exists'), operator),
+    validate(oneOf('NoSchedule', 'PreferNoSchedule', 'NoExecute'), effect),
+  ]
+}
+
+export const tolerations: Check = each(toleration)
+
+const positive = atLeast(1, 'must be greater than zero')
+const spreadKey = (item: Field): string =>
+  `{${item.get('topologyKey').text}, ${item.get('whenUnsatisfiable').text}}`
+
+export const topologySpreadConstraints: Rule = [
+  each({
+    maxSkew: withDefault(0, positive),
+    topologyKey: required([], 'can not be empty'),
+    whenUnsatisfiable: oneOf('DoNotSchedule', 'ScheduleAnyway'),
+    minDomains: [
+      positive,
+      field => {
+        const action = field.parent.get('whenUnsatisfiable').text
+        return (
+          action !== 'DoNotSchedule' &&
+          field.invalid(`can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`)
+        )
+      },
+    ],
+    ...fields('nodeAffinityPolicy nodeTaintsPolicy', oneOf('Honor', 'Ignore')),
+    labelSelector,
+  }),
+  // The API server reports the earlier of two equal constraints.
+  list =>
+    repeated(list.items.toReversed(), spreadKey).map(item =>
+      item.get('{topologyKey, whenUnsatisfiable}').duplicate(spreadKey(item)),
+    ),
+]

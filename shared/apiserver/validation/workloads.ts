@@ -1,0 +1,229 @@
+import { notSupported } from '#shared/apiserver/schema/problem.ts'
+import {
+  fieldsOf,
+  type LabelSelectorObject,
+  labelSelectorOf,
+  matchesLabels,
+  textsAt,
+} from '#shared/kube/index.ts'
+import type { Field } from './field.ts'
+import { atMost100Percent, countOrPercent, dnsLabel, labelSelector } from './formats.ts'
+import { podTemplate, templateMetadata } from './pods.ts'
+import {
+  type Check,
+  each,
+  fields,
+  forbidden,
+  ifChanged,
+  immutable,
+  invalidIf,
+  nonNegative,
+  onCreate,
+  oneOf,
+  optional,
+  type Result,
+  type Rule,
+  required,
+  since,
+  validate,
+  when,
+} from './rules.ts'
+import { claimSpec } from './storage.ts'
+
+const labelMismatch = (spec: Field): Result =>
+  spec.get('template.metadata.labels').invalid('`selector` does not match template `labels`')
+
+const hasValidSelector = (spec: Field): boolean => validate(labelSelector, spec.get('selector')).length === 0
+
+/** The selector must match the labels of the Pod template. A missing selector matches nothing. */
+export const selectsTemplate: Check = when(hasValidSelector, spec => {
+  if (!spec.has('selector')) return labelMismatch(spec)
+  const parsed = labelSelectorOf(spec.get('selector').value as LabelSelectorObject)
+  const labels = textsAt(spec.value, 'template', 'metadata', 'labels') ?? {}
+  return parsed.ok && !matchesLabels(parsed.selector, labels) && labelMismatch(spec)
+})
+
+const selector = (kind: string): Rule => [
+  labelSelector,
+  invalidIf(
+    field => field.get('matchLabels').isEmpty && field.get('matchExpressions').isEmpty,
+    `empty selector is invalid for ${kind}`,
+  ),
+]
+
+const runsForever = (kind: string): Rule => ({
+  'template.spec': {
+    restartPolicy: oneOf('Always'),
+    activeDeadlineSeconds: forbidden(`activeDeadlineSeconds in ${kind} is not Supported`),
+  },
+})
+
+const counts = fields('replicas minReadySeconds', nonNegative)
+
+const replicated = (kind: string): Rule => [
+  counts,
+  { selector: required(selector(kind)) },
+  when(hasValidSelector, [selectsTemplate, { template: podTemplate }, runsForever('ReplicaSet')], {
+    selector: field => field.invalid('invalid label selector'),
+  }),
+]
+
+const isZero = (field: Field): boolean => field.is(0) || /^0+%$/.test(field.text)
+const isType =
+  (type: string) =>
+  (strategy: Field): boolean =>
+    strategy.get('type').is(type)
+
+const strategyType =
+  (...types: readonly string[]): Check =>
+  strategy =>
+    !strategy.get('type').is(...types) && notSupported(strategy.path, strategy.value, types)
+
+const deploymentStrategy: Rule = [
+  strategyType('Recreate', 'RollingUpdate'),
+  when(isType('Recreate'), {
+    rollingUpdate: forbidden("may not be specified when strategy `type` is 'Recreate'"),
+  }),
+  when(isType('RollingUpdate'), {
+    rollingUpdate: {
+      maxUnavailable: [
+        countOrPercent,
+        invalidIf(
+          field => isZero(field) && isZero(field.parent.get('maxSurge')),
+          'may not be 0 when `maxSurge` is 0',
+        ),
+        atMost100Percent,
+      ],
+      maxSurge: countOrPercent,
+    },
+  }),
+]
+
+export const deployment: Rule = {
+  spec: [
+    replicated('deployment'),
+    {
+      strategy: deploymentStrategy,
+      revisionHistoryLimit: nonNegative,
+      progressDeadlineSeconds: [
+        nonNegative,
+        invalidIf(
+          field => field.number <= (field.parent.get('minReadySeconds').number || 0),
+          'must be greater than minReadySeconds',
+        ),
+      ],
+      selector: immutable,
+    },
+  ],
+}
+
+export const replicaSet: Rule = { spec: [replicated('deployment'), { selector: immutable }] }
+
+export const replicationController: Rule = {
+  spec: [
+    counts,
+    { selector: required() },
+    spec => {
+      const [selector, labels] = [spec.get('selector'), spec.get('template.metadata.labels')]
+      return (
+        spec.has('template') &&
+        selector.keys.some(key => !labels.key(key).is(selector.key(key).value)) &&
+        labelMismatch(spec)
+      )
+    },
+    { template: required(podTemplate) },
+    runsForever('ReplicationController'),
+  ],
+}
+
+function surgeOrUnavailable(update: Field): Result {
+  const [unavailable, surge] = [update.get('maxUnavailable'), update.get('maxSurge')]
+  if (isZero(unavailable)) return isZero(surge) && unavailable.required('cannot be 0 when maxSurge is 0')
+  return (
+    !isZero(surge) &&
+    validate(countOrPercent, surge).length === 0 &&
+    surge.invalid('may not be set when maxUnavailable is non-zero')
+  )
+}
+
+export const daemonSet: Rule = {
+  spec: [
+    { selector: [immutable, selector('daemonset')] },
+    selectsTemplate,
+    { template: podTemplate },
+    runsForever('DaemonSet'),
+    fields('minReadySeconds revisionHistoryLimit', nonNegative),
+    {
+      updateStrategy: [
+        strategyType('RollingUpdate', 'OnDelete'),
+        when(isType('RollingUpdate'), {
+          rollingUpdate: [
+            fields('maxUnavailable maxSurge', [countOrPercent, atMost100Percent]),
+            surgeOrUnavailable,
+          ],
+        }),
+      ],
+    },
+  ],
+}
+
+/** The template as the controller uses it: with a volume for each claim template, and its own hostname. */
+function statefulTemplate(spec: Field): Field {
+  const template = spec.get('template')
+  const claims = new Set(spec.get('volumeClaimTemplates').items.map(claim => claim.get('metadata.name').text))
+  const volumes = [
+    ...[...claims].map(name => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...template
+      .get('spec.volumes')
+      .items.filter(volume => !claims.has(volume.get('name').text))
+      .map(volume => volume.value),
+  ]
+  const podSpec = { ...fieldsOf(template.get('spec').value), volumes, hostname: null, subdomain: null }
+  return template.withValue({ ...fieldsOf(template.value), spec: podSpec })
+}
+
+const statefulStrategy: Rule = [
+  invalidIf(
+    field => !field.get('type').is('RollingUpdate', 'OnDelete'),
+    "must be 'RollingUpdate' or 'OnDelete'",
+  ),
+  when(isType('OnDelete'), {
+    rollingUpdate: field => field.invalid("only allowed for updateStrategy 'RollingUpdate'"),
+  }),
+  when(isType('RollingUpdate'), { 'rollingUpdate.partition': nonNegative }),
+]
+
+const mutableStatefulFields = [
+  ...['replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit'],
+  ...['persistentVolumeClaimRetentionPolicy', 'minReadySeconds'],
+]
+
+export const statefulSet: Rule = {
+  'metadata.name': onCreate(dnsLabel),
+  spec: [
+    {
+      podManagementPolicy: invalidIf(
+        field => !field.is('OrderedReady', 'Parallel'),
+        "must be 'OrderedReady' or 'Parallel'",
+      ),
+      updateStrategy: statefulStrategy,
+      persistentVolumeClaimRetentionPolicy: fields('whenDeleted whenScaled', oneOf('Retain', 'Delete')),
+      volumeClaimTemplates: since(36, onCreate(each({ spec: claimSpec }))),
+      ...counts,
+      'ordinals.start': nonNegative,
+      serviceName: since(36, onCreate(optional(dnsLabel))),
+      selector: required(selector('statefulset')),
+    },
+    when(hasValidSelector, [
+      selectsTemplate,
+      spec => validate(since(36, podTemplate, templateMetadata), statefulTemplate(spec)),
+    ]),
+    runsForever('StatefulSet'),
+    ifChanged(
+      forbidden(
+        "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
+      ),
+      mutableStatefulFields,
+    ),
+  ],
+}

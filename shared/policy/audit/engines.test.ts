@@ -1,0 +1,104 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { clusterOf, objectNamed, pod } from '#test/support/admission/engines.ts'
+import { info } from '#test/support/admission/traceCluster.ts'
+import type { AuditedAnswer } from './auditor.ts'
+import { type EngineAuditOptions, EngineAuditor } from './engines.ts'
+import { auditJson, auditSarif } from './files.ts'
+import { compareResults } from './impact.ts'
+import { AuditTally } from './tally.ts'
+import type { AuditFinding } from './types.ts'
+
+const user = { username: 'admin', groups: ['system:masters'] } as EngineAuditOptions['user']
+const pods = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['pods'] }
+const celPolicy = (spec: object = {}): KubeObject =>
+  objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', 'never', {
+    spec: {
+      matchConstraints: { resourceRules: [pods] },
+      validations: [{ expression: 'false', message: 'no' }],
+      ...spec,
+    },
+  })
+const pattern = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
+  objectNamed('kyverno.io/v1', 'ClusterPolicy', 'labels', {
+    spec: {
+      rules: [
+        {
+          name: 'team',
+          match: { any: [{ resources: { kinds } }] },
+          validate: { failureAction, pattern: {} },
+        },
+      ],
+    },
+  })
+
+const auditorOf = (objects: readonly KubeObject[], isComparison = false): EngineAuditor =>
+  new EngineAuditor(clusterOf(objects), { user, isComparison, isChosen: () => true })
+const audit = (objects: readonly KubeObject[], isComparison = false): AuditedAnswer =>
+  auditorOf(objects, isComparison).audit(pod(), info('v1', 'pods', 'Pod'))
+
+it.each([
+  ['Deny', {}, 'denied'],
+  ['Warn', { validationActions: ['Warn'] }, 'warned'],
+  ['Audit', { validationActions: ['Audit'] }, 'audited'],
+  ['no background scan', { evaluation: { background: { enabled: false } } }, 'denied'],
+  ['only UPDATE', { matchConstraints: { resourceRules: [{ ...pods, operations: ['UPDATE'] }] } }, 'denied'],
+])('finds one violation for a policy with %s', (_, spec, effect) => {
+  expect(audit([celPolicy(spec)]).findings).toMatchObject([
+    { engine: 'Kyverno', policy: 'never', effect, message: 'no' },
+  ])
+})
+
+it('never passes a rule that it cannot evaluate', () => {
+  expect(audit([pattern(['Pod'])])).toMatchObject({
+    evaluations: 0,
+    findings: [{ rule: 'team', effect: 'unknown', message: expect.stringContaining('dry run') }],
+  })
+})
+
+it('leaves a rule to its generated native policy only if that policy is bound', () => {
+  const source = { ...celPolicy(), status: { generated: true } }
+  const native = objectNamed('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-never')
+  const binding = objectNamed(native.apiVersion, `${native.kind}Binding`, 'vpol-never-binding')
+  expect(audit([source, native]).findings).toHaveLength(1)
+  expect(audit([source, native, binding]).findings).toEqual([])
+  const finding = { kind: native.kind, policy: 'vpol-never', binding: 'vpol-never-binding' } as AuditFinding
+  expect(auditorOf([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
+    policy: 'never',
+  })
+})
+
+it.each([
+  ['stops matching', [pattern(['Pod'])], [pattern(['Service'])], ['uncovered']],
+  ['starts matching', [], [pattern(['Pod'])], ['unknown']],
+  ['stops enforcing', [pattern(['Pod'])], [pattern(['Pod'], 'Audit')], ['unknown', 'unenforced']],
+])('reviews a pattern rule that %s', (_, before, after, types) => {
+  expect(compareResults(audit(before, true), audit(after, true)).map(({ type }) => type)).toEqual(types)
+})
+
+it('keeps engine results out of the released JSON fields and SARIF levels', () => {
+  const { totals } = new AuditTally()
+  const engines = {
+    policies: 1,
+    totals,
+    notEvaluated: [],
+    gaps: ['Forbidden.'],
+    findings: audit([celPolicy()]).findings,
+  }
+  const report = { findings: [], totals, gaps: [], assumptions: [], engines }
+  expect(JSON.parse(auditJson(report))).toMatchObject({
+    findings: [],
+    gaps: [],
+    engines: { gaps: ['Forbidden.'], findings: [{}] },
+  })
+  const sarif = (countsEngines: boolean): unknown =>
+    JSON.parse(auditSarif({ ...report, countsEngines }, '1')).runs[0]
+  expect(sarif(false)).toMatchObject({
+    results: [{ level: 'note' }],
+    invocations: [{ executionSuccessful: true }],
+  })
+  expect(sarif(true)).toMatchObject({
+    results: [{ level: 'error' }],
+    invocations: [{ executionSuccessful: false }],
+  })
+})

@@ -1,0 +1,179 @@
+import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import type { AuditedAnswer } from './auditor.ts'
+import { objectKey } from './owners.ts'
+import type { AuditEffect, AuditedObject, AuditFinding, Coverage } from './types.ts'
+
+export type ImpactType =
+  | Exclude<AuditEffect, 'reported'>
+  /** The workload is allowed, but its Pods are denied. */
+  | 'podsDenied'
+  /** No longer denied. */
+  | 'allowed'
+  | 'covered'
+  | 'uncovered'
+  /** Still matched, but violations are no longer denied. */
+  | 'unenforced'
+  /** No longer sent to a webhook. */
+  | 'uncalled'
+
+/** One difference that a change makes for one object. */
+export interface ImpactItem {
+  readonly type: ImpactType
+  readonly source: string
+  readonly message: string
+}
+
+interface Cause extends Omit<ImpactItem, 'type'> {
+  count: number
+  readonly examples: { readonly kind: string; readonly ref: ObjectRef }[]
+}
+
+/** All objects with one type of difference. */
+export interface ImpactGroup {
+  readonly type: ImpactType
+  /** Each top-level owner counts once, however many causes it has. */
+  readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
+  /** The kinds of the affected objects themselves. */
+  readonly memberKinds: readonly string[]
+  /** Some owners are affected only through the objects that they own. */
+  readonly isIndirect: boolean
+  readonly causes: readonly Readonly<Cause>[]
+  readonly omittedCauses: number
+}
+
+function sourceOf({ engine, kind, policy, binding, rule, webhook }: AuditFinding | Coverage): string {
+  if (engine !== undefined && binding !== undefined) return `Constraint ${binding} of ${policy}`
+  if (engine !== undefined) return `${kind} ${policy}${rule === undefined ? '' : `, rule ${rule}`}`
+  if (webhook !== undefined) return `Webhook ${webhook} in ${policy}`
+  return `${kind.startsWith('Mutating') ? 'Mutating policy' : 'Policy'} ${policy}`
+}
+
+const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${sourceOf(result)}`
+
+/** The differences for one object. Rewording a message or renaming a binding makes no difference. */
+export function compareResults(before: AuditedAnswer, after: AuditedAnswer): readonly ImpactItem[] {
+  const unknown = [...after.findings.filter(({ effect }) => effect === 'unknown'), ...undecided(before)]
+  const unknownKeys = new Set(unknown.map(keyOf))
+  const undecidedKeys = new Set([...undecided(before), ...undecided(after)].map(keyOf))
+  const isDecided = (coverage: Coverage): boolean => !undecidedKeys.has(keyOf(coverage))
+  const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(keyOf(result))
+  const added = onlyIn(after.findings, before.findings, findingKey).filter(
+    ({ effect }) => effect !== 'unknown' && effect !== 'called',
+  )
+  const allowed = onlyIn(before.findings, after.findings, findingKey).filter(
+    finding => finding.effect === 'denied' && isKnown(finding),
+  )
+  const [was, is] = [before.coverage.filter(isDecided), after.coverage.filter(isDecided)]
+  const lost = onlyIn(was, is, coverageKey)
+  const enforced = (all: readonly Coverage[]) => all.filter(({ isEnforced }) => isEnforced)
+  const weakened = onlyIn(onlyIn(enforced(was), enforced(is), coverageKey), lost, coverageKey)
+  const addedKeys = new Set(added.map(keyOf))
+  const gained = onlyIn(is, was, coverageKey).filter(each => isKnown(each) && !addedKeys.has(keyOf(each)))
+  const isWebhook = ({ webhook }: Coverage): boolean => webhook !== undefined
+  return [
+    ...[...added, ...unknown].flatMap(finding =>
+      finding.effect === 'reported' ? [] : itemOf(finding.effect, finding),
+    ),
+    ...allowed.map(finding => itemOf('allowed', finding)),
+    ...bySource(lost, each => (isWebhook(each) ? 'uncalled' : 'uncovered')),
+    ...bySource(weakened, () => 'unenforced'),
+    ...bySource(gained, each => (isWebhook(each) ? 'called' : 'covered')),
+  ]
+}
+
+/** Unknown results, except those of engine rules that are known to match. */
+function undecided({ findings, coverage }: AuditedAnswer): readonly AuditFinding[] {
+  const matched = coverage.filter(({ engine }) => engine !== undefined)
+  const unknown = findings.filter(({ effect }) => effect === 'unknown')
+  return onlyIn<AuditFinding | Coverage, AuditFinding>(unknown, matched, keyOf)
+}
+
+const findingKey = (finding: AuditFinding): string =>
+  `${keyOf(finding)} ${finding.effect} ${finding.effect === 'mutated' ? finding.message : ''}`
+
+const coverageKey = (coverage: Coverage): string => `${keyOf(coverage)} ${coverage.operation}`
+
+function onlyIn<Key, T extends Key>(
+  items: readonly T[],
+  others: readonly Key[],
+  key: (item: Key) => string,
+): readonly T[] {
+  const keys = new Set(others.map(key))
+  return items.filter(item => !keys.has(key(item)))
+}
+
+function itemOf(type: ImpactType, finding: AuditFinding): ImpactItem {
+  return { type, source: sourceOf(finding), message: finding.message }
+}
+
+function bySource(all: readonly Coverage[], typeOf: (each: Coverage) => ImpactType): readonly ImpactItem[] {
+  return [...Map.groupBy(all, keyOf).values()].flatMap(group => {
+    const message = `${[...new Set(group.map(({ operation }) => operation))].join(' and ')} requests`
+    return group.slice(0, 1).map(first => ({ type: typeOf(first), source: sourceOf(first), message }))
+  })
+}
+
+const maxExamples = 20
+const maxShownCauses = 20
+/** Messages can differ for every object. */
+const maxCauses = 20_000
+
+interface Tally {
+  readonly kinds: Map<string, ImpactGroup['kinds'][number]>
+  readonly causes: Map<string, Cause>
+  /** The sources that each owner is already counted for. */
+  readonly owners: Map<string, readonly string[]>
+  readonly memberKinds: Set<string>
+  isIndirect: boolean
+}
+
+/** Counts the differences by top-level owner. Add owners first: the first object of each supplies the messages. */
+export class ImpactTally {
+  readonly #byType = new Map<ImpactType, Tally>()
+
+  add(
+    memberKind: string,
+    owner: AuditedObject,
+    { group, version, resource }: ResourceInfo,
+    items: readonly ImpactItem[],
+  ): void {
+    const { kind, namespace, name } = owner
+    const ref = { resource: { group, version, resource }, namespace, name }
+    for (const [type, all] of Map.groupBy(items, item => item.type)) {
+      const tally: Tally = this.#byType.get(type) ?? {
+        kinds: new Map(),
+        causes: new Map(),
+        owners: new Map(),
+        memberKinds: new Set(),
+        isIndirect: false,
+      }
+      this.#byType.set(type, tally)
+      const sources = tally.owners.get(objectKey(owner)) ?? []
+      const own = all.filter(({ source }) => !sources.includes(source))
+      tally.owners.set(objectKey(owner), [...sources, ...own.map(({ source }) => source)])
+      tally.memberKinds.add(memberKind)
+      if (sources.length === 0) {
+        tally.kinds.set(kind, { kind, resource, count: (tally.kinds.get(kind)?.count ?? 0) + 1 })
+        tally.isIndirect ||= memberKind !== kind
+      }
+      for (const [key, { source, message }] of new Map(own.map(item => [JSON.stringify(item), item]))) {
+        const cause = tally.causes.get(key) ?? { source, message, count: 0, examples: [] }
+        if (tally.causes.size < maxCauses) tally.causes.set(key, cause)
+        cause.count++
+        if (cause.examples.length < maxExamples) cause.examples.push({ kind, ref })
+      }
+    }
+  }
+
+  groups(): readonly ImpactGroup[] {
+    const byCount = (one: { count: number }, other: { count: number }): number => other.count - one.count
+    return [...this.#byType].map(([type, { kinds, causes, memberKinds, isIndirect }]) => ({
+      type,
+      isIndirect,
+      memberKinds: [...memberKinds],
+      kinds: [...kinds.values()].sort(byCount),
+      causes: [...causes.values()].sort(byCount).slice(0, maxShownCauses),
+      omittedCauses: Math.max(0, causes.size - maxShownCauses),
+    }))
+  }
+}

@@ -1,0 +1,24 @@
+/** How findings are named and counted in the app and the CLI. */
+import { counted } from '#shared/text/index.ts'
+import type { AuditFinding, EngineRuleId } from './types.ts'
+
+const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'reported']
+
+export const isViolation = ({ effect }: AuditFinding): boolean => violationEffects.includes(effect)
+
+/** The rule that the user wrote: for a generated native policy, the engine rule behind it. */
+export function sourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
+  return finding.generatedFrom ?? finding
+}
+
+/** A constraint's name, or a policy's name with its rule. */
+export function ruleLabel(finding: AuditFinding): string {
+  const { kind, policy, binding, rule } = sourceRule(finding)
+  if (kind === 'ConstraintTemplate' && binding !== undefined) return binding
+  return rule === undefined ? policy : `${policy}/${rule}`
+}
+
+export function capText(cap: Readonly<{ binding: string; listed: number; total: number }>): string {
+  const { binding, listed, total } = cap
+  return `Gatekeeper found ${counted(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
+}

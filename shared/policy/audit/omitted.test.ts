@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest'
+import { omittedWords } from './omitted.ts'
+
+it.each([
+  [{ findings: 5, omitted: 0 }, []],
+  [
+    { findings: 201_000, omitted: 1000 },
+    ['Exports include only the first 200,000 findings. 1,000 more are counted but not listed.'],
+  ],
+])('of %j it is said what files lack', (totals, words) => expect(omittedWords(totals)).toEqual(words))

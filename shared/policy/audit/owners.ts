@@ -1,0 +1,40 @@
+/** Folds the results of a workload and the objects that it owns into one row. */
+import { parseApiVersion } from '#shared/kube/index.ts'
+import { sourceRule } from './labels.ts'
+import type { AuditedObject, AuditFinding } from './types.ts'
+
+export type OwnerOf = (object: AuditedObject) => AuditedObject
+
+export interface OwnerRow extends AuditFinding {
+  /** The folded results, owners first. Absent if the row is a single result for `object` itself. */
+  readonly members?: readonly AuditFinding[]
+}
+
+export const isWorkloadKind = (kind: string): boolean =>
+  /^(Pod|Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job)$/.test(kind)
+
+/** Sorts owners before the objects that they own. */
+export const ownerDepth = ({ kind }: { readonly kind: string }): number =>
+  ['ReplicaSet', 'Job', 'Pod'].indexOf(kind)
+
+/** Omits the API group of workloads, because older constraint statuses do not have it. */
+export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject): string =>
+  `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
+
+/** One row for each owner, rule and result. Messages are not compared, because they name objects and field paths. */
+export function foldByOwner(findings: readonly AuditFinding[], ownerOf: OwnerOf): readonly OwnerRow[] {
+  const groups = Map.groupBy(findings, finding => {
+    const { object, effect, change, webhook } = finding
+    if (object.name === '') return finding
+    const { kind, policy, binding, rule } = sourceRule(finding)
+    // Kyverno derives the rules for workloads from the rule for Pods.
+    const podRule = rule?.replace(/^autogen-(cronjob-)?/, '')
+    return [kind, policy, binding, podRule, webhook, effect, change, objectKey(ownerOf(object))].join('\n')
+  })
+  return [...groups.values()].flatMap(members => {
+    const [first] = members.sort((a, b) => ownerDepth(a.object) - ownerDepth(b.object))
+    if (first === undefined) return []
+    const object = ownerOf(first.object)
+    return members.length === 1 && object === first.object ? first : { ...first, object, members }
+  })
+}

@@ -1,0 +1,35 @@
+import {
+  at,
+  gapOf,
+  itemsOf,
+  type Known,
+  type KubeObject,
+  parseApiVersion,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { ObjectChange } from './types.ts'
+
+export const versionsOf = ({ before, after }: ObjectChange): readonly KubeObject[] =>
+  [before ?? [], after ?? []].flat()
+
+export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean {
+  const wanted = at(policy, 'spec', 'paramKind')
+  const wantedGroup = parseApiVersion(textAt(wanted, 'apiVersion')).group
+  return versionsOf(change).some(
+    ({ apiVersion, kind }) =>
+      kind === textAt(wanted, 'kind') && parseApiVersion(apiVersion).group === wantedGroup,
+  )
+}
+
+/** A selector or an unreadable binding counts as a use. The evaluation finds out whether it is one. */
+export function usesParameter(policy: KubeObject, change: ObjectChange, bindings: Known[]): boolean {
+  if (!hasParamKind(policy, change)) return false
+  if (bindings.some(known => gapOf(known) !== null)) return true
+  return bindings.flatMap(itemsOf).some(binding => {
+    const ref = at(binding, 'spec', 'paramRef')
+    if (ref == null || textAt(binding, 'spec', 'policyName') !== policy.metadata.name) return false
+    return versionsOf(change).some(({ metadata }) =>
+      (['name', 'namespace'] as const).every(field => ['', metadata[field]].includes(textAt(ref, field))),
+    )
+  })
+}

@@ -1,0 +1,84 @@
+import { workloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import { violations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
+import {
+  compareLevels,
+  type LevelVersion,
+  levelText,
+  type PodSecurityPolicy,
+  readPolicy,
+  sameLevel,
+} from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import { checkedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
+import type { World } from '#shared/apiserver/request/types.ts'
+import { type KubeObject, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
+import type { ImpactItem } from './impact.ts'
+import type { ObjectChange } from './types.ts'
+
+export interface LevelChange {
+  readonly namespace: string
+  readonly before: PodSecurityPolicy
+  readonly after: PodSecurityPolicy
+  /** Such as `enforce from baseline:latest to restricted:latest`, one for each mode that changes. */
+  readonly modes: readonly string[]
+  readonly isRelaxed: boolean
+}
+
+/** Null unless the change sets another Pod Security level on an existing Namespace. */
+export function levelChangeOf(change: ObjectChange): LevelChange | null {
+  if (change.before?.kind !== 'Namespace' || change.after?.apiVersion !== 'v1') return null
+  const before = readPolicy(objectOf(change.before.metadata.labels))
+  const after = readPolicy(objectOf(change.after.metadata.labels))
+  const modes = (['enforce', 'warn', 'audit'] as const)
+    .filter(mode => !sameLevel(before[mode], after[mode]))
+    .map(mode => `${mode} from ${levelText(before[mode])} to ${levelText(after[mode])}`)
+  const isRelaxed = compareLevels(after.enforce.level, before.enforce.level) < 0
+  return modes.length === 0
+    ? null
+    : { namespace: change.after.metadata.name, before, after, modes, isRelaxed }
+}
+
+const resources = new Set([
+  ...['/pods', '/replicationcontrollers', 'batch/jobs', 'batch/cronjobs'],
+  ...['apps/deployments', 'apps/statefulsets', 'apps/daemonsets'],
+])
+
+/** Pods and the workloads that create them. ReplicaSets would only repeat their Deployments. */
+export function podSecurityResources({ served }: World): readonly ResourceInfo[] {
+  return served.resources.filter(
+    info => info.version === 'v1' && resources.has(`${info.group}/${info.resource}`),
+  )
+}
+
+/** The differences that new Pod Security levels make for a Pod or a workload's Pod template. */
+export function podSecurityImpact(
+  object: KubeObject,
+  changes: readonly LevelChange[],
+  minor: number,
+): readonly ImpactItem[] {
+  const change = changes.find(({ namespace }) => namespace === object.metadata.namespace)
+  if (change === undefined || object.kind === 'ReplicaSet') return []
+  const isPod = object.apiVersion === 'v1' && object.kind === 'Pod'
+  const template = isPod ? object : workloadTemplate(object)
+  if (template === undefined) return []
+  const pod = checkedPod(objectOf(template.metadata), objectOf(template.spec))
+  const reasons = (level: LevelVersion): string =>
+    violations(level, pod, minor)
+      .map(({ reason }) => reason)
+      .join(', ')
+  const item = (type: ImpactItem['type'], level: LevelVersion, message = reasons(level)): ImpactItem => ({
+    type,
+    source: `Pod Security ${levelText(level)}`,
+    message,
+  })
+  const { before, after, isRelaxed } = change
+  const violates = (level: LevelVersion): boolean => reasons(level) !== ''
+  if (violates(after.enforce))
+    return violates(before.enforce) ? [] : [item(isPod ? 'denied' : 'podsDenied', after.enforce)]
+  const isNew = (mode: 'warn' | 'audit'): boolean => violates(after[mode]) && !violates(before[mode])
+  return [
+    ...(isPod && violates(before.enforce) ? [item('allowed', before.enforce)] : []),
+    ...(isPod && isRelaxed ? [item('uncovered', before.enforce, 'This level is no longer enforced.')] : []),
+    ...(isNew('warn') ? [item('warned', after.warn)] : []),
+    ...(isNew('audit') ? [item('audited', after.audit)] : []),
+  ]
+}

@@ -1,0 +1,156 @@
+/** Reads the violations that controllers report, and merges them with those of an audit. */
+import { at, type KubeObject, listAt, textAt, timeAt } from '#shared/kube/index.ts'
+import type { AuditEffect, AuditedObject, AuditFinding, EngineRuleId } from './types.ts'
+
+/** What is kept of one report or constraint. */
+export interface Reported {
+  readonly findings: readonly AuditFinding[]
+  /** Set if Gatekeeper found more violations than the constraint's status lists. */
+  readonly cap?: EngineRuleId & { readonly total: number }
+}
+
+const maxMessageLength = 2000
+const maxSharedStrings = 5000
+const sharedStrings = new Map<string, string>()
+
+/** Returns one copy of equal strings. Policy names and messages repeat in thousands of results. */
+function intern(text: string): string {
+  const known = sharedStrings.get(text)
+  if (known !== undefined) return known
+  if (sharedStrings.size >= maxSharedStrings) sharedStrings.clear()
+  sharedStrings.set(text, text)
+  return text
+}
+
+/** An equal finding that uses less memory. */
+export function compact(finding: AuditFinding): AuditFinding {
+  const { kind, policy, message, object } = finding
+  return {
+    ...finding,
+    kind: intern(kind),
+    policy: intern(policy),
+    message: intern(message.length > maxMessageLength ? `${message.slice(0, maxMessageLength)}…` : message),
+    object: {
+      apiVersion: intern(object.apiVersion),
+      kind: intern(object.kind),
+      namespace: intern(object.namespace),
+      name: object.name,
+    },
+  }
+}
+
+const reportEffects = new Map<string, AuditEffect>([
+  ['fail', 'reported'],
+  ['warn', 'warned'],
+  ['error', 'error'],
+])
+
+/** Kyverno writes a namespaced policy as `namespace/name`, and its kind in `source`. */
+function reportedRule(source: string, name: string, rule: string): EngineRuleId {
+  const policy = name.replace(/^.*\//, '')
+  const isNamespaced = policy !== name
+  if (/^(Validating|Mutating)AdmissionPolicy$/.test(source))
+    return { engine: 'Kubernetes', kind: source, policy }
+  const [, kind] = /^Kyverno(\w+Policy)$/.exec(source) ?? []
+  if (kind !== undefined)
+    return {
+      engine: 'Kyverno',
+      kind: isNamespaced ? kind.replace(/^(Namespaced)?/, 'Namespaced') : kind,
+      policy,
+    }
+  const own = rule === '' ? {} : { rule: intern(rule) }
+  return source.toLowerCase() === 'kyverno'
+    ? { engine: 'Kyverno', kind: isNamespaced ? 'Policy' : 'ClusterPolicy', policy, ...own }
+    : { engine: intern(source || 'Unknown'), kind: source, policy: name, ...own }
+}
+
+function objectOf(reference: unknown, apiVersion = textAt(reference, 'apiVersion')): AuditedObject {
+  const [kind, namespace, name] = [
+    textAt(reference, 'kind'),
+    textAt(reference, 'namespace'),
+    textAt(reference, 'name'),
+  ]
+  return { apiVersion, kind, namespace, name }
+}
+
+/** The results of a PolicyReport or Report that are not `pass` or `skip`. Null if there are none. */
+export function readReport(report: KubeObject): Reported | null {
+  const { apiVersion, kind, metadata } = report
+  // A result that names no object is listed under its report.
+  const scope = report.scope ?? { apiVersion, kind, namespace: metadata.namespace, name: metadata.name }
+  const findings = listAt(report, 'results').flatMap(result => {
+    const effect = reportEffects.get(textAt(result, 'result'))
+    if (effect === undefined) return []
+    const source = textAt(result, 'source') || textAt(report, 'source')
+    const id = reportedRule(source, textAt(result, 'policy'), textAt(result, 'rule'))
+    const seconds = Number(at(result, 'timestamp', 'seconds'))
+    const time = seconds > 0 && seconds < 1e11 ? seconds * 1000 : timeAt(metadata.creationTimestamp)
+    const resources = listAt(result, 'resources')
+    const message = textAt(result, 'message')
+    return (resources.length > 0 ? resources : [scope]).map(each =>
+      compact({ ...id, effect, message, object: objectOf(each), source: 'report', time }),
+    )
+  })
+  return findings.length === 0 ? null : { findings }
+}
+
+const constraintEffects = new Map<unknown, AuditEffect>([
+  ['deny', 'denied'],
+  ['warn', 'warned'],
+])
+
+/** The violations in the status of a Gatekeeper constraint. Null if there are none. */
+export function readConstraint(constraint: KubeObject): Reported | null {
+  // Gatekeeper requires a template's name to be its constraint kind in lower case.
+  const policy = constraint.kind.toLowerCase()
+  const id = { engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy, binding: constraint.metadata.name }
+  const time = timeAt(at(constraint, 'status', 'auditTimestamp'))
+  const findings = listAt(constraint, 'status', 'violations').map(entry => {
+    const actions = [at(entry, 'enforcementAction'), ...listAt(entry, 'enforcementActions')]
+    const effect = [...constraintEffects].find(([action]) => actions.includes(action))?.[1] ?? 'audited'
+    const apiVersion = [textAt(entry, 'group'), textAt(entry, 'version')].filter(Boolean).join('/')
+    const message = textAt(entry, 'message')
+    return compact({
+      ...id,
+      effect,
+      message,
+      object: objectOf(entry, apiVersion),
+      source: 'constraint',
+      time,
+    })
+  })
+  const total = Number(at(constraint, 'status', 'totalViolations'))
+  if (total > findings.length) return { findings, cap: { ...id, total } }
+  return findings.length === 0 ? null : { findings }
+}
+
+/** Reports do not name the binding of a native policy, and older constraint statuses have no API group. */
+function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, object: AuditedObject): string {
+  const part = kind === 'ConstraintTemplate' ? binding : rule
+  return [kind, policy, part, object.kind, object.namespace, object.name].join('\n')
+}
+
+/**
+ * The reported findings that the audit does not have, each once. A reported finding is the same as an audit's if
+ * rule and object are equal, because controllers shorten and reword messages.
+ */
+export function onlyReported(
+  audited: readonly AuditFinding[],
+  reported: readonly AuditFinding[],
+): readonly AuditFinding[] {
+  if (reported.length === 0) return reported
+  const known = new Set<string>()
+  for (const finding of audited) {
+    if (finding.effect === 'unknown') continue
+    known.add(keyOf(finding, finding.object))
+    if (finding.generatedFrom !== undefined) known.add(keyOf(finding.generatedFrom, finding.object))
+  }
+  const newest = new Map<string, AuditFinding>()
+  for (const finding of reported) {
+    const key = keyOf(finding, finding.object)
+    if (known.has(key)) continue
+    const full = `${key}\n${finding.message}`
+    if ((newest.get(full)?.time ?? -1) < (finding.time ?? 0)) newest.set(full, finding)
+  }
+  return [...newest.values()]
+}

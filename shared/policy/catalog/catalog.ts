@@ -1,0 +1,78 @@
+import { bySeverity, type EntryFinding, meaningOfFinding } from '#shared/admission/findings/types.ts'
+import { identityOf, type Known, type KubeObject, noteOf } from '#shared/kube/index.ts'
+import { podSecurityLevels } from './podSecurity.ts'
+import type {
+  CatalogBinding,
+  CatalogNamespace,
+  CatalogPolicy,
+  CatalogSource,
+  PolicyAction,
+  PolicyCatalog,
+  PolicyStatus,
+} from './types.ts'
+
+/** Joins the policies of all engines, and adds the Pod Security levels that the namespaces use. */
+export function policyCatalog(known: Known, engines: readonly CatalogSource[]): PolicyCatalog {
+  const namespaces =
+    known.state === 'known'
+      ? known.items.map(catalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
+      : null
+  const notes = [...engines.flatMap(({ sources }) => sources), noteOf('Namespace', known)]
+  return {
+    sources: [...new Map(notes.map(note => [note.kind, note])).values()],
+    policies: [...engines.flatMap(({ policies }) => policies), ...podSecurityLevels(namespaces ?? [])],
+    namespaces,
+  }
+}
+
+/** The API server adds the name label to every Namespace, but a manifest may not have it. */
+export function catalogNamespace(object: KubeObject): CatalogNamespace {
+  const { name, labels } = identityOf(object)
+  return { name, labels: { ...labels, 'kubernetes.io/metadata.name': name } }
+}
+
+interface PolicyListing {
+  readonly key: string
+  readonly name: string
+  /** For a constraint: its template, narrowed to that constraint. */
+  readonly policy: CatalogPolicy
+  readonly constraint?: CatalogBinding
+}
+
+/** Lists a Gatekeeper template once for each constraint, because errors and violations name the constraint. */
+export function listingsOf(policy: CatalogPolicy): readonly PolicyListing[] {
+  if (policy.bindings[0]?.role !== 'Constraint') return [{ key: policy.id, name: policy.name, policy }]
+  return policy.bindings.map(constraint => {
+    const { resourceRules } = constraint.resourceRules.length > 0 ? constraint : policy
+    const name = `${constraint.name} (${policy.name})`
+    return {
+      key: constraint.id,
+      name,
+      constraint,
+      policy: { ...policy, resourceRules, bindings: [constraint] },
+    }
+  })
+}
+
+const actionOrder: readonly PolicyAction[] = ['Deny', 'Warn', 'Audit', 'Mutate', 'Generate', 'Delete', 'Call']
+
+export function actionsOf({ bindings }: CatalogPolicy): readonly PolicyAction[] {
+  return actionOrder.filter(action => bindings.some(({ actions }) => actions.includes(action)))
+}
+
+/** The problems of the policy and its bindings, worst first. */
+export function problemsOf({ problems, bindings }: CatalogPolicy): readonly EntryFinding[] {
+  return bySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
+}
+
+export function statusOf(policy: CatalogPolicy): PolicyStatus {
+  const [worst] = problemsOf(policy)
+  if (worst !== undefined)
+    return {
+      meaning: meaningOfFinding(worst),
+      label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
+    }
+  const isUnknown =
+    policy.bindings.length === 0 || policy.bindings.some(({ override }) => override?.state === 'unknown')
+  return isUnknown ? { meaning: 'unknown', label: 'Unknown' } : { meaning: 'good', label: 'Active' }
+}

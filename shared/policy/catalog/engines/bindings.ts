@@ -1,0 +1,173 @@
+/** Where each constraint or Kyverno rule applies. */
+
+import { namespaceConditions, policyEngines } from '#shared/admission/engines/engine.ts'
+import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineIds.ts'
+import type { EngineCheck, EnginePolicy } from '#shared/admission/engines/model.ts'
+import { namesCondition } from '#shared/admission/engines/outcomes.ts'
+import { namesNamespaces } from '#shared/admission/model/rules.ts'
+import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
+import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
+import { describeSelector } from '../coverage.ts'
+import { fact, selectorCondition } from '../match.ts'
+import type { CatalogBinding, Outcome } from '../types.ts'
+import { deliveryProblem, type EngineCluster } from './problems.ts'
+
+/** The rule of a legacy Kyverno policy, as written. */
+export const writtenRule = ({ object }: EnginePolicy, field: string): unknown =>
+  listAt(object, 'spec', 'rules')[Number(/^spec\.rules\[(\d+)\]$/.exec(field)?.[1])]
+
+export function bindingsOf(
+  policy: EnginePolicy,
+  check: EngineCheck,
+  cluster: EngineCluster,
+): readonly CatalogBinding[] {
+  const { binding: constraint, rule, actions, resources } = check
+  const isNative = policy.generated?.replacesWebhook === true && rule.language === 'cel'
+  const { conditions, isComplete } =
+    isNative || check.webhook === null
+      ? { conditions: check.namespaces, isComplete: true }
+      : namespaceConditions(cluster.state, policy, check)
+  const override = overrideOf(policy, check, cluster, isComplete)
+  const parameters = at(constraint?.object, 'spec', 'parameters')
+  const isClusterScoped =
+    resources.length > 0 && resources.every(each => !namesNamespaces(each) && !mayBeNamespaced(each, cluster))
+  const binding: CatalogBinding = {
+    id:
+      constraint === null
+        ? `${engineObjectId(policy)}/${engineRuleId(rule.field)}`
+        : engineObjectId(constraint),
+    name: constraint?.ref.name ?? (rule.name || policy.ref.name),
+    role: constraint === null ? 'Rule' : 'Constraint',
+    ref: constraint?.ref ?? null,
+    actions,
+    namespaces: isClusterScoped
+      ? null
+      : [...conditions, ...(isNative ? [] : webhookConditions(policy, check, cluster))],
+    limits: limitsOf(policy, check),
+    ...(override && { override }),
+    parameter: null,
+    resourceRules: policy.checks.length > 1 ? resources : [],
+    excludedRules: [],
+    facts: [
+      ...fact('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
+      ...fact('Autogen', namesInWords(rule.autogen, 8)),
+    ],
+    problems: [],
+  }
+  return rule.type === 'validate' ? withActionOverrides(binding, policy, check) : [binding]
+}
+
+function mayBeNamespaced(
+  { scope, resources, apiGroups }: EngineCheck['resources'][number],
+  { served }: EngineCluster,
+): boolean {
+  const isClusterScoped = (name: string): boolean => {
+    const found = served.resources.filter(
+      ({ group, resource }) => resource === name && (apiGroups.includes('*') || apiGroups.includes(group)),
+    )
+    return found.length > 0 && found.every(({ namespaced }) => !namespaced)
+  }
+  return scope !== 'Cluster' && !resources.every(isClusterScoped)
+}
+
+/** The engine sees only the namespaces that its webhooks select. */
+function webhookConditions(
+  policy: EnginePolicy,
+  check: EngineCheck,
+  cluster: EngineCluster,
+): readonly NamespaceCondition[] {
+  const alternatives = (cluster.webhooksOf(policy, check) ?? []).map(({ webhook }) =>
+    selectorCondition(`The namespaceSelector of webhook ${webhook.name}`, webhook.namespaceSelector),
+  )
+  // Background scans do not use the webhook.
+  if (check.actions.every(action => action === 'Audit') || alternatives.some(each => each.length === 0))
+    return []
+  return alternatives.length > 1
+    ? [{ type: 'any', field: 'the webhooks’ namespaceSelectors', alternatives }]
+    : alternatives.flat()
+}
+
+function overrideOf(
+  policy: EnginePolicy,
+  check: EngineCheck,
+  cluster: EngineCluster,
+  hasConfig: boolean,
+): Outcome | null {
+  const { name } = policyEngines[policy.engine]
+  const unknown = (reason: string): Outcome => ({ state: 'unknown', reason })
+  if ([policy, check.binding].some(each => each?.readiness.state === 'notReady'))
+    return unknown(`The policy is not ready, so ${name} may not enforce it.`)
+  if (check.webhook === null)
+    return check.rule.type === 'validate'
+      ? {
+          state: 'audited',
+          reason: 'The rule does not run during admission. Only background scans check it.',
+        }
+      : { state: 'inactive', reason: 'The rule does not run during admission.' }
+  const delivery = deliveryProblem(policy, check, cluster)
+  if (delivery !== null) return { state: 'failing', reason: delivery.problem.detail }
+  const isConfigInSource =
+    policy.engine === 'kyverno' ||
+    !cluster.isPartial ||
+    cluster.served.resources.some(({ group }) => group === 'config.gatekeeper.sh')
+  if (!hasConfig || !isConfigInSource)
+    return unknown(
+      policy.engine === 'kyverno'
+        ? 'Kyverno’s ConfigMap could not be read, so its resource filters are unknown.'
+        : 'Gatekeeper’s Config could not be read, so its excluded namespaces are unknown.',
+    )
+  return cluster.webhooksOf(policy, check) === null && !cluster.isGenerated(policy)
+    ? unknown(`The webhook configuration of ${name} could not be read.`)
+    : null
+}
+
+function limitsOf(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
+  const match = at((binding ?? policy).object, 'spec', 'match')
+  const selector = describeSelector(
+    readSelector(
+      at(match, 'labelSelector') ?? at(policy.object, 'spec', 'matchConstraints', 'objectSelector'),
+    ),
+  )
+  const conditions = rule.expressions.filter(({ role }) => role === 'condition').map(({ label }) => label)
+  const written = writtenRule(policy, rule.field)
+  const isNarrowed =
+    at(written, 'preconditions') !== undefined ||
+    /"(names?|selector|annotations|subjects|roles|clusterRoles)":/.test(
+      JSON.stringify([at(written, 'match'), at(written, 'exclude')]),
+    )
+  const exceptions = policy.exceptions.map(({ ref }) => `${ref.namespace}/${ref.name}`)
+  return [
+    selector && `Only objects with ${selector}.`,
+    textAt(match, 'name') && `Only objects named ${textAt(match, 'name')}.`,
+    conditions.length > 0 ? `Only requests that meet matchConditions ${namesInWords(conditions)}.` : '',
+    isNarrowed ? 'Only the objects and users that the rule selects.' : '',
+    exceptions.length > 0 ? `PolicyException ${namesInWords(exceptions)} can exempt requests.` : '',
+  ].filter(Boolean)
+}
+
+/** One binding for each entry of Kyverno's `failureActionOverrides`. The first matching entry applies. */
+function withActionOverrides(
+  binding: CatalogBinding,
+  policy: EnginePolicy,
+  { rule }: EngineCheck,
+): readonly CatalogBinding[] {
+  const own = listAt(writtenRule(policy, rule.field), 'validate', 'failureActionOverrides')
+  const entries = own.length > 0 ? own : listAt(policy.object, 'spec', 'validationFailureActionOverrides')
+  if (binding.namespaces === null) return [binding]
+  const remaining = [...binding.namespaces]
+  const overrides = entries.flatMap((entry, index): CatalogBinding[] => {
+    const field = `failureActionOverrides[${index}]`
+    const conditions = [
+      ...namesCondition(field, stringsOf(at(entry, 'namespaces'))),
+      ...selectorCondition(field, readSelector(at(entry, 'namespaceSelector'))),
+    ]
+    if (conditions.length === 0) return []
+    const namespaces = [...remaining, ...conditions]
+    remaining.push({ type: 'any', field, alternatives: [conditions], excludes: true })
+    const action = textAt(entry, 'action').toLowerCase() === 'enforce' ? 'Deny' : 'Audit'
+    return [{ ...binding, id: `${binding.id}/${index}`, role: 'Override', actions: [action], namespaces }]
+  })
+  return [{ ...binding, namespaces: remaining }, ...overrides]
+}

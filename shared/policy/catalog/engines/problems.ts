@@ -1,0 +1,249 @@
+/** The problems of engine policies. The Policies view and the findings show the same list. */
+
+import { isServedBy, policyEngines } from '#shared/admission/engines/engine.ts'
+import { targetsFor } from '#shared/admission/engines/kyverno/exceptions.ts'
+import { matchesWildcard } from '#shared/admission/engines/matcher.ts'
+import type {
+  EngineCheck,
+  EngineException,
+  EnginePolicy,
+  EngineResource,
+  EngineState,
+} from '#shared/admission/engines/model.ts'
+import { entryFinding } from '#shared/admission/findings/entryFinding.ts'
+import { checkTexts } from '#shared/admission/findings/texts/index.ts'
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import { failureReason } from '#shared/admission/health/health.ts'
+import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import type { PolicySnapshot } from '#shared/admission/inventory/policyInventory.ts'
+import type { WebhookEntry, WebhookSnapshot } from '#shared/admission/inventory/webhookInventory.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { Served } from '#shared/apiserver/request/served.ts'
+import { gapOf, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+
+export interface EngineCluster {
+  readonly state: EngineState
+  readonly served: Served
+  readonly now: number
+  /** The source is a snapshot that may lack objects and whole kinds. */
+  readonly isPartial: boolean
+  /** The webhooks that run a check. Null if there are none and some webhook configurations are unknown. */
+  webhooksOf(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
+  failureOf(entry: WebhookEntry): string | undefined
+  /** Whether the native policy that the engine generates from this policy exists. */
+  isGenerated(policy: EnginePolicy): boolean
+}
+
+export function engineCluster(
+  state: EngineState,
+  { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookSnapshot,
+  webhooks: readonly WebhookEntry[],
+  health: readonly WebhookHealth[] = [],
+): EngineCluster {
+  const hasAllWebhooks = Object.values(configurations).every(
+    known => known.state === 'known' && gapOf(known) === null,
+  )
+  const engines = Object.values(policyEngines)
+  const own = webhooks.filter(({ webhook }) => engines.some(engine => engine.ownsWebhook(webhook)))
+  const ownerKeys = (native: KubeObject): readonly string[] =>
+    listAt(native, 'metadata', 'ownerReferences').map(
+      owner => `${textAt(owner, 'kind')}/${textAt(owner, 'name')}/${native.metadata.name}`,
+    )
+  const generated = new Set(Object.values(policies).flatMap(itemsOf).flatMap(ownerKeys))
+  return {
+    state,
+    served,
+    now,
+    isPartial: served.isPartial === true && served.isComplete !== true,
+    webhooksOf: (policy, check) => {
+      const found = own.filter(
+        ({ webhook }) =>
+          isServedBy(policy, check, webhook) && mayOverlap(check.resources, webhook.rules, served),
+      )
+      // Kyverno creates its webhooks at run time, so manifests do not include them.
+      const isKnown = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
+      return found.length > 0 || isKnown ? found : null
+    },
+    failureOf: entry =>
+      failureReason(
+        entry,
+        health.find(({ id }) => id === entry.id),
+      ),
+    isGenerated: policy =>
+      policy.generated !== null &&
+      (policy.generated.replacesWebhook ||
+        generated.has(`${policy.kind}/${policy.ref.name}/${policy.generated.name}`)),
+  }
+}
+
+function mayOverlap(rules: readonly Rule[], received: readonly Rule[], served: Served): boolean {
+  const overlaps = (one: readonly string[], other: readonly string[]): boolean =>
+    one.some(each => each === '*' || other.includes('*') || other.includes(each))
+  const namesOf = ({ resources }: Rule): readonly string[] => resources.map(each => each.split('/')[0] ?? '')
+  // A policy's resource names can be derived from kinds, so a name that is not served may be misspelled.
+  const known = (name: string): string => (served.resources.some(each => each.resource === name) ? name : '*')
+  return rules.some(rule =>
+    received.some(
+      other =>
+        overlaps(rule.operations, other.operations) &&
+        overlaps(rule.apiGroups, other.apiGroups) &&
+        overlaps(namesOf(rule).map(known), namesOf(other)),
+    ),
+  )
+}
+
+const labels = {
+  'engine-policy-not-ready': 'not ready',
+  'template-errors': 'template errors',
+  'template-without-constraints': 'no constraints',
+  'engine-policy-not-received': 'no webhook',
+  'engine-fails-open': 'fails open',
+  'exception-disabled': 'exception disabled',
+  'exception-expired': 'exception expired',
+  'exception-matches-nothing': 'exception unused',
+} as const
+
+type EngineProblemId = keyof typeof labels
+
+export interface EngineProblem {
+  readonly id: EngineProblemId
+  /** The policy, constraint or exception that has the problem. */
+  readonly subject: EngineResource
+  readonly problem: EntryFinding
+  readonly webhooks?: readonly WebhookEntry[]
+}
+
+function problemOf(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
+  return { id, subject, problem: entryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }) }
+}
+
+export function engineProblems(cluster: EngineCluster): readonly EngineProblem[] {
+  const { policies, exceptions } = cluster.state
+  return [
+    ...policies.flatMap(policy => [...statusProblems(policy, cluster), ...deliveryProblems(policy, cluster)]),
+    ...exceptions.flatMap(exception => exceptionProblems(exception, cluster)),
+  ]
+}
+
+const qualifiedName = ({ kind, ref }: EngineResource): string =>
+  `${kind} ${[ref.namespace, ref.name].filter(Boolean).join('/')}`
+
+/** False if a template may have constraints that could not be read. */
+export function hasAllConstraints(
+  { object }: EnginePolicy,
+  { state, served, isPartial }: EngineCluster,
+): boolean {
+  const kind = textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
+  const isServed = served.resources.some(
+    each => each.group === 'constraints.gatekeeper.sh' && each.kind === kind,
+  )
+  return isServed ? !state.gaps.some(gap => gap.engine === 'gatekeeper' && gap.kind === kind) : !isPartial
+}
+
+function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
+  const problems = [policy, ...(policy.bindings ?? [])]
+    .filter(({ readiness }) => readiness.state === 'notReady')
+    .map(subject => {
+      const { errors } = subject.readiness
+      const id =
+        subject === policy && policy.bindings !== null && errors.length > 0
+          ? 'template-errors'
+          : 'engine-policy-not-ready'
+      const detail = `${policyEngines[policy.engine].name} reports that ${qualifiedName(subject)} is not ready`
+      return problemOf(
+        id,
+        subject,
+        errors.length === 0 ? `${detail}.` : `${detail}: ${errors.slice(0, 3).join('; ')}`,
+      )
+    })
+  if (problems.length > 0 || policy.bindings?.length !== 0 || !hasAllConstraints(policy, cluster))
+    return problems
+  return [
+    problemOf(
+      'template-without-constraints',
+      policy,
+      `No constraint uses ${qualifiedName(policy)}, so it checks nothing.`,
+    ),
+  ]
+}
+
+/** Why a check has no effect during admission, if that is known. */
+export function deliveryProblem(
+  policy: EnginePolicy,
+  check: EngineCheck,
+  cluster: EngineCluster,
+): EngineProblem | null {
+  if (check.webhook === null || check.actions.every(action => action === 'Audit')) return null
+  if (check.rule.language === 'cel' && cluster.isGenerated(policy)) return null
+  const webhooks = cluster.webhooksOf(policy, check)
+  if (webhooks === null) return null
+  const subject = check.binding ?? policy
+  const name =
+    check.rule.name === '' ? qualifiedName(subject) : `rule ${check.rule.name} of ${qualifiedName(subject)}`
+  const [first] = webhooks
+  if (first === undefined) {
+    const engine = policyEngines[policy.engine].name
+    return problemOf(
+      'engine-policy-not-received',
+      subject,
+      `No ${engine} webhook receives the requests that ${name} matches.`,
+    )
+  }
+  const outageOf = (entry: WebhookEntry): string | undefined =>
+    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.failureOf(entry) : undefined
+  if (!check.actions.includes('Deny') || !webhooks.every(outageOf)) return null
+  const detail = `Webhook ${first.webhook.name} is down (${outageOf(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
+  return { ...problemOf('engine-fails-open', subject, detail), webhooks }
+}
+
+function deliveryProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
+  // Kyverno registers no webhook for a policy that is not ready.
+  if (policy.readiness.state === 'notReady') return []
+  return policy.checks.flatMap(check => deliveryProblem(policy, check, cluster) ?? [])
+}
+
+function exceptionProblems(
+  exception: EngineException,
+  { state, now, isPartial }: EngineCluster,
+): readonly EngineProblem[] {
+  const name = qualifiedName(exception)
+  const { expiresAt, isEnabled, targets } = exception
+  if (expiresAt !== null && expiresAt <= now)
+    return [
+      problemOf('exception-expired', exception, `${name} expired at ${new Date(expiresAt).toISOString()}.`),
+    ]
+  if (isEnabled === false)
+    return [
+      problemOf(
+        'exception-disabled',
+        exception,
+        `Kyverno ignores ${name}, because of its --enablePolicyException or --exceptionNamespace flag.`,
+      ),
+    ]
+  const isUsed = state.policies.some(
+    policy => policy.exceptions.includes(exception) && namesRule(exception, policy),
+  )
+  if (isUsed || isPartial || state.gaps.some(({ engine }) => engine === 'kyverno')) return []
+  const wanted = targets.map(each =>
+    each.rules.length === 0 ? each.name : `${each.name} (${each.rules.join(', ')})`,
+  )
+  return [
+    problemOf(
+      'exception-matches-nothing',
+      exception,
+      `${name} names no existing policy or rule: ${wanted.join(', ') || 'none'}.`,
+    ),
+  ]
+}
+
+function namesRule(exception: EngineException, policy: EnginePolicy): boolean {
+  if (!policy.isDeprecated) return true
+  const names = policy.rules.flatMap(({ name, autogen }) =>
+    autogen.length === 0
+      ? [name]
+      : [name, ...['autogen-', 'autogen-cronjob-'].map(prefix => `${prefix}${name}`.slice(0, 63))],
+  )
+  return targetsFor(exception, policy).some(({ rules }) =>
+    rules.some(pattern => names.some(each => matchesWildcard(pattern, each))),
+  )
+}

@@ -1,0 +1,178 @@
+import { policyEngines } from '#shared/admission/engines/engine.ts'
+import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineIds.ts'
+import type {
+  EngineExpression,
+  EnginePolicy,
+  EngineResource,
+  EngineRule,
+} from '#shared/admission/engines/model.ts'
+import { cachedByObject } from '#shared/admission/engines/outcomes.ts'
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import { goJson } from '#shared/apiserver/go/index.ts'
+import { printYaml } from '#shared/diff/index.ts'
+import { at, listAt, type SourceNote, textAt, timeAt } from '#shared/kube/index.ts'
+import { fact } from '../match.ts'
+import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
+import { bindingsOf, writtenRule } from './bindings.ts'
+import { type EngineCluster, engineProblems, hasAllConstraints } from './problems.ts'
+
+/** Adds the engines' policies to the native ones. A generated native policy becomes part of its source's row. */
+export function withEnginePolicies(
+  native: CatalogSource,
+  cluster: EngineCluster,
+  sources: readonly SourceNote[],
+): CatalogSource {
+  const problems = Map.groupBy(engineProblems(cluster), ({ subject }) => subject.object)
+  const problemsOf = (subject: EngineResource): readonly EntryFinding[] =>
+    (problems.get(subject.object) ?? []).map(({ problem }) => problem)
+  const natives = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
+  const rows = cluster.state.policies.map((policy): CatalogPolicy => {
+    const row = policyRow(policy, cluster, problemsOf)
+    const key = `${policy.generated?.kind}/${policy.generated?.name}`
+    const generated = cluster.isGenerated(policy) ? natives.get(key) : undefined
+    if (!generated?.ref) return row
+    natives.delete(key)
+    return {
+      ...row,
+      aliases: [generated.id, ...generated.bindings.map(({ id }) => id)],
+      related: [
+        ...(row.related ?? []),
+        { role: 'Generated policy', ref: generated.ref, note: generated.kind },
+      ],
+      problems: [
+        ...row.problems,
+        ...generated.problems.filter(
+          ({ id }) => id !== 'policy-not-bound' || policy.generated?.replacesWebhook,
+        ),
+      ],
+    }
+  })
+  return { sources: [...native.sources, ...sources], policies: [...natives.values(), ...rows] }
+}
+
+function policyRow(
+  policy: EnginePolicy,
+  cluster: EngineCluster,
+  problemsOf: (subject: EngineResource) => readonly EntryFinding[],
+): CatalogPolicy {
+  const { kind, ref, checks, exceptions, bindings: constraints } = policy
+  const isComplete = constraints === null || hasAllConstraints(policy, cluster)
+  const hasAllExceptions =
+    !cluster.state.gaps.some(gap => gap.kind === 'PolicyException') &&
+    (!cluster.isPartial || cluster.served.resources.some(info => info.kind === 'PolicyException'))
+  const resources = checks.flatMap(check => check.resources)
+  const webhooks = checks.flatMap(check => cluster.webhooksOf(policy, check) ?? [])
+  return {
+    id: engineObjectId(policy),
+    engine: policyEngines[policy.engine].name,
+    kind,
+    name: ref.name,
+    ref,
+    resourceRules: [...new Map(resources.map(rule => [JSON.stringify(rule), rule])).values()],
+    excludedRules: [],
+    rules: rulesOf(policy),
+    bindings: checks.flatMap(check =>
+      bindingsOf(policy, check, cluster).map(binding => ({
+        ...binding,
+        problems: check.binding === null ? [] : problemsOf(check.binding),
+      })),
+    ),
+    ...(!isComplete && { fallback: { state: 'unknown', reason: 'Some constraints could not be listed.' } }),
+    ...(isComplete &&
+      constraints?.length === 0 && {
+        fallback: { state: 'inactive', reason: 'The template has no constraints.' },
+      }),
+    facts: [
+      ...fact('Namespace', ref.namespace),
+      ...fact('Failure policy', policy.failurePolicy ?? ''),
+      ...fact(
+        'API version',
+        `${ref.resource.group}/${ref.resource.version}${policy.isDeprecated ? ' (deprecated)' : ''}`,
+      ),
+    ],
+    problems: [policy, ...exceptions].flatMap(problemsOf),
+    related: exceptions.map(({ ref, expiresAt, isEnabled }) => ({
+      role: 'Exception',
+      ref,
+      note: [
+        expiresAt === null ? '' : `Valid until ${new Date(expiresAt).toISOString().slice(0, 10)}.`,
+        isEnabled === null ? 'Could not check whether Kyverno enables exceptions.' : '',
+      ]
+        .filter(Boolean)
+        .join(' '),
+    })),
+    webhooks: [...new Set(webhooks.map(({ id }) => id))],
+    digests: {
+      spec: digestOf(policy).digest,
+      constraints: isComplete ? digestsOf(constraints ?? []) : '',
+      exceptions: hasAllExceptions ? digestsOf(exceptions) : '',
+    },
+    changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(changedAt)),
+    tools: ['audit'],
+  }
+}
+
+/** Status updates do not count, because Gatekeeper writes one after every audit. */
+function changedAt({ object }: EngineResource): number {
+  const writes = listAt(object, 'metadata', 'managedFields').filter(
+    each => textAt(each, 'subresource') === '',
+  )
+  return Math.max(0, ...writes.map(each => timeAt(each, 'time')))
+}
+
+/** FNV-1a of the name and the spec. */
+const digestOf = cachedByObject(({ ref, object }: EngineResource) => {
+  const text = goJson([ref.namespace, ref.name, object.spec ?? null])
+  let hash = 0x811c9dc5
+  for (let index = 0; index < text.length; index++)
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)
+  return { digest: (hash >>> 0).toString(36) }
+})
+
+const digestsOf = (resources: readonly EngineResource[]): string =>
+  resources
+    .map(each => digestOf(each).digest)
+    .sort()
+    .join() || 'none'
+
+const titles: Readonly<Record<EngineExpression['role'], string>> = {
+  condition: 'Match condition',
+  variable: 'Variable',
+  validation: 'Validation',
+  mutation: 'Mutation',
+  rego: 'Rego',
+}
+
+const rulesOf = cachedByObject((policy: EnginePolicy): readonly CatalogRule[] =>
+  policy.rules.flatMap(rule => {
+    if (rule.expressions.length === 0 || rule.language === 'other') return [textRule(policy, rule)]
+    const expressions = rule.expressions.map(expression => expressionRule(expression, rule))
+    // A denial names the rule, so a link needs a target for the rule as a whole.
+    const heading = { path: engineRuleId(rule.field), title: `Rule ${rule.name}`, code: null, message: '' }
+    return rule.name === '' ? expressions : [heading, ...expressions]
+  }),
+)
+
+function expressionRule(expression: EngineExpression, { expressions }: EngineRule): CatalogRule {
+  const { role, field, source, label } = expression
+  const peers = expressions.filter(each => each.role === role)
+  const isNumbered = role === 'validation' || role === 'mutation'
+  return {
+    path: engineRuleId(field),
+    title:
+      `${titles[role]} ${isNumbered ? `${peers.indexOf(expression) + 1} of ${peers.length}` : label}`.trim(),
+    code: { language: role === 'rego' ? 'text' : 'cel', text: source, warnings: [] },
+    message: role === 'validation' ? label : '',
+  }
+}
+
+/** A rule without expressions is shown as YAML. */
+function textRule(policy: EnginePolicy, { field, name }: EngineRule): CatalogRule {
+  const written = writtenRule(policy, field) ?? policy.object.spec ?? {}
+  return {
+    path: engineRuleId(field),
+    title: name === '' ? 'Spec' : `Rule ${name}`,
+    code: { language: 'text', text: printYaml(written).trimEnd(), warnings: [] },
+    message: String(at(written, 'validate', 'message') ?? ''),
+  }
+}

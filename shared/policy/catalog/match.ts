@@ -1,0 +1,48 @@
+/** The match fields that native policies, bindings and webhooks share. */
+
+import type { MatchCondition } from '#shared/admission/model/conditions.ts'
+import {
+  isEmptySelector,
+  type LabelSelector,
+  type NamespaceCondition,
+} from '#shared/admission/model/selectors.ts'
+import type { Setting } from '#shared/admission/model/setting.ts'
+import { namesInWords } from '#shared/admission/model/words.ts'
+import type { Writer } from '#shared/kube/index.ts'
+import { describeSelector } from './coverage.ts'
+import type { Fact } from './types.ts'
+
+export function selectorCondition(field: string, selector: LabelSelector | undefined): NamespaceCondition[] {
+  return selector === undefined || isEmptySelector(selector) ? [] : [{ type: 'selector', field, selector }]
+}
+
+export function matchLimits(
+  objectSelectors: readonly (LabelSelector | undefined)[],
+  conditions: readonly MatchCondition[],
+  failurePolicy: Setting<string>,
+): string[] {
+  const limits = objectSelectors.flatMap(selector =>
+    selector === undefined || isEmptySelector(selector)
+      ? []
+      : `Only objects with ${describeSelector(selector)}.`,
+  )
+  if (conditions.length > 0)
+    limits.push(
+      `Only requests that meet matchConditions ${namesInWords(conditions.map(({ name }) => name))}.`,
+    )
+  if (failurePolicy.value === 'Ignore') limits.push('Errors are ignored (failurePolicy: Ignore).')
+  return limits
+}
+
+/** No fact if the text is empty. */
+export function fact(term: string, text: string | undefined): Fact[] {
+  return text ? [{ term, text }] : []
+}
+
+export function settingFact(term: string, setting: Setting<string> | null | undefined): Fact[] {
+  return fact(term, setting ? `${setting.value}${setting.given ? '' : ' (default)'}` : '')
+}
+
+export function managersFact(writers: readonly Writer[]): Fact[] {
+  return fact('Field managers', namesInWords(writers.map(({ manager }) => manager)))
+}

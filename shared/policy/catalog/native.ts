@@ -1,0 +1,192 @@
+/** Validating- and MutatingAdmissionPolicies and their bindings. */
+
+import {
+  type BindingEntry,
+  type PolicyEntry,
+  type PolicySnapshot,
+  policyInventory,
+} from '#shared/admission/inventory/policyInventory.ts'
+import type { Policy } from '#shared/admission/model/policies.ts'
+import { namesInWords, resourcesInWords } from '#shared/admission/model/words.ts'
+import { gapOf } from '#shared/kube/index.ts'
+import { describeSelector } from './coverage.ts'
+import { fact, managersFact, matchLimits, selectorCondition, settingFact } from './match.ts'
+import { nativeRules, typeCheckOf } from './nativeRules.ts'
+import type { CatalogBinding, CatalogParameter, CatalogPolicy, CatalogSource, Outcome } from './types.ts'
+
+const engine = 'Kubernetes'
+const kinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmissionPolicy' }
+const validationActions = ['Deny', 'Warn', 'Audit'] as const
+
+export function nativePolicies(snapshot: PolicySnapshot): CatalogSource {
+  const { sources, policies, bindings } = policyInventory(snapshot)
+  const byPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavour}/${binding.policyName}`)
+  const rows = policies.map(entry => {
+    const known = snapshot.bindings[entry.policy.flavour]
+    return policyRow(entry, byPolicy.get(entry.id) ?? [], known.state !== 'loading' && gapOf(known) === null)
+  })
+  for (const { id } of policies) byPolicy.delete(id)
+  const isLoading = bindings.some(({ params }) => params.type === 'loading')
+  return {
+    sources: isLoading ? [...sources, { kind: 'Parameter', state: 'loading' }] : sources,
+    policies: [...rows, ...[...byPolicy].flatMap(([id, own]) => missingPolicyRow(id, own))],
+  }
+}
+
+function policyRow(
+  entry: PolicyEntry,
+  bindings: readonly BindingEntry[],
+  hasAllBindings: boolean,
+): CatalogPolicy {
+  const { id, ref, policy, problems, covers } = entry
+  const { match, paramKind } = policy
+  const writers = [...policy.writers, ...bindings.flatMap(({ binding }) => binding.writers)]
+  const fallback: Outcome | null = hasAllBindings
+    ? bindings.length === 0
+      ? { state: 'inactive', reason: 'The policy has no binding.' }
+      : null
+    : { state: 'unknown', reason: 'Some bindings could not be listed.' }
+  return {
+    id,
+    engine,
+    kind: kinds[policy.flavour],
+    name: policy.name,
+    ref,
+    resourceRules: match.rules,
+    excludedRules: match.excludeRules,
+    rules: nativeRules(policy),
+    bindings: bindings.map(binding => bindingRow(binding, entry)),
+    ...(fallback && { fallback }),
+    ...(policy.flavour === 'validating' && { check: typeCheckOf(policy) }),
+    facts: [
+      ...settingFact('Failure policy', policy.failurePolicy),
+      ...settingFact('Match policy', match.matchPolicy),
+      ...fact('Namespace selector', describeSelector(match.namespaceSelector)),
+      ...fact('Object selector', describeSelector(match.objectSelector)),
+      ...fact('Matching resources', namesInWords(covers, 12)),
+      ...fact('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
+      ...settingFact('Reinvocation', policy.reinvocationPolicy),
+      ...fact('API version', policy.apiVersion),
+      ...managersFact(policy.writers),
+    ],
+    problems,
+    changedAt: Math.max(0, ...writers.map(({ at }) => at)),
+    tools: ['audit', 'playground'],
+  }
+}
+
+function missingPolicyRow(id: string, bindings: readonly BindingEntry[]): CatalogPolicy[] {
+  return bindings.slice(0, 1).map(({ binding }) => ({
+    id,
+    engine,
+    kind: kinds[binding.flavour],
+    name: binding.policyName || '(no policyName)',
+    ref: null,
+    resourceRules: [],
+    excludedRules: [],
+    rules: [],
+    bindings: bindings.map(entry => bindingRow(entry, null)),
+    facts: [],
+    problems: [],
+    tools: [],
+  }))
+}
+
+function bindingRow(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding {
+  const { id, ref, binding, reach, params, problems } = entry
+  const { match, paramRef } = binding
+  const override = overrideOf(entry, owner)
+  const namespaces = [
+    ...selectorCondition('The policy’s namespaceSelector', owner?.policy.match.namespaceSelector),
+    // The API server reports an unknown paramKind before it matches the binding.
+    ...(params.type === 'kindNotServed'
+      ? []
+      : selectorCondition('The binding’s namespaceSelector', match?.namespaceSelector)),
+  ]
+  return {
+    id,
+    name: binding.name,
+    role: 'Binding',
+    ref,
+    actions:
+      binding.flavour === 'mutating'
+        ? ['Mutate']
+        : validationActions.filter(action => binding.validationActions.includes(action)),
+    namespaces: reach?.namespacedKinds === false ? null : namespaces,
+    limits: owner === null ? [] : limitsOf(entry, owner.policy),
+    ...(override && { override }),
+    parameter: parameterOf(entry),
+    resourceRules: match?.rules ?? [],
+    excludedRules: match?.excludeRules ?? [],
+    facts: [
+      ...settingFact('Match policy', match?.matchPolicy),
+      ...fact('Parameter namespace', paramRef?.namespace),
+      ...fact('If parameter not found', paramRef?.notFoundAction),
+      ...managersFact(binding.writers),
+    ],
+    problems,
+  }
+}
+
+function limitsOf({ binding: { match } }: BindingEntry, policy: Policy): readonly string[] {
+  const excluded = [...policy.match.excludeRules, ...(match?.excludeRules ?? [])]
+  const selectors = [policy.match.objectSelector, match?.objectSelector]
+  return [
+    ...(match?.rules.length ? [`Only ${resourcesInWords(match.rules)}.`] : []),
+    ...(excluded.length > 0 ? [`Except ${resourcesInWords(excluded)}.`] : []),
+    ...matchLimits(selectors, policy.matchConditions, policy.failurePolicy),
+  ]
+}
+
+function parameterOf({ binding: { paramRef }, params }: BindingEntry): CatalogParameter | null {
+  if (paramRef === null || params.type === 'ignored') return null
+  const name = paramRef.selector === null ? paramRef.name : describeSelector(paramRef.selector) || 'all'
+  const kind =
+    'lookup' in params ? params.lookup.resource.kind : 'kind' in params ? params.kind.kind : 'Parameter'
+  if (params.type !== 'resolved') return { kind, name, state: 'unknown', refs: [] }
+  const isMissing = params.missingIn === null ? params.found.length === 0 : params.missingIn.length > 0
+  return { kind, name, state: isMissing ? 'missing' : 'found', refs: params.found }
+}
+
+/** The cases in which the binding's actions do not describe its effect. */
+function overrideOf(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
+  if (owner === null)
+    return entry.problems.some(({ id }) => id === 'binding-without-policy')
+      ? { state: 'inactive', reason: 'The binding references a policy that does not exist.' }
+      : { state: 'unknown', reason: 'The policy could not be read.' }
+  const { policy } = owner
+  const unmatched = [...owner.problems, ...entry.problems].find(
+    ({ id, matchesNothing }) => id === 'no-rules' || matchesNothing,
+  )
+  if (unmatched !== undefined) return { state: 'inactive', reason: unmatched.detail }
+  if (policy.failurePolicy.value === 'Ignore') {
+    if (policy.typeChecking.state === 'warnings')
+      return {
+        state: 'unknown',
+        reason: 'The policy has type errors and failurePolicy Ignore, so it may allow every request.',
+      }
+    if (entry.params.type === 'null')
+      return {
+        state: 'unknown',
+        reason:
+          'The binding has no paramRef and failurePolicy is Ignore, so the policy may allow every request.',
+      }
+  }
+  return parameterOverride(entry, policy)
+}
+
+function parameterOverride({ params, problems }: BindingEntry, policy: Policy): CatalogBinding['override'] {
+  const problem = problems.find(({ id }) =>
+    ['parameter-missing', 'parameter-invalid', 'parameter-kind-not-served'].includes(id),
+  )
+  if (problem !== undefined) {
+    const namespaces = params.type === 'resolved' ? params.missingIn : null
+    const state = problem.severity === 'high' ? 'failing' : 'exempt'
+    return { state, reason: problem.detail, ...(namespaces && { namespaces }) }
+  }
+  const isChecked =
+    params.type === 'resolved'
+      ? !params.lookup.perNamespace || params.missingIn !== null
+      : params.type === 'null' || policy.paramKind === null
+  return isChecked ? undefined : { state: 'unknown', reason: 'The parameter could not be checked.' }
+}

@@ -1,0 +1,74 @@
+/** The expressions and type check of a Validating- or MutatingAdmissionPolicy. */
+
+import type { Policy } from '#shared/admission/model/policies.ts'
+import { counted } from '#shared/text/index.ts'
+import type { CatalogCode, CatalogPolicy, CatalogRule } from './types.ts'
+
+/** In evaluation order. */
+export function nativeRules(policy: Policy): readonly CatalogRule[] {
+  const unplaced = new Set(policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [])
+  const code = (field: string, text: string): CatalogCode => {
+    const warnings = [...unplaced].filter(({ fieldRef }) => fieldRef === `spec.${field}`)
+    for (const warning of warnings) unplaced.delete(warning)
+    return { language: 'cel', text, warnings }
+  }
+  const rule = (path: string, title: string, text: string): CatalogRule => ({
+    path,
+    title,
+    code: code(`${path}.expression`, text),
+    message: '',
+  })
+  const { matchConditions, variables, validations, mutations, auditAnnotations } = policy
+  const rules = [
+    ...matchConditions.map(({ name, expression }, index) =>
+      rule(`matchConditions[${index}]`, `Match condition ${name}`, expression),
+    ),
+    ...variables.map(({ name, expression }, index) =>
+      rule(`variables[${index}]`, `Variable ${name}`, expression),
+    ),
+    ...validations.map(({ expression, message, messageExpression, reason }, index) => ({
+      ...rule(`validations[${index}]`, `Validation ${index + 1} of ${validations.length}`, expression),
+      message,
+      ...(messageExpression !== '' && {
+        messageCode: code(`validations[${index}].messageExpression`, messageExpression),
+      }),
+      ...(reason.given && { note: `Reason: ${reason.value}` }),
+    })),
+    ...mutations.map(({ patchType, expression }, index) => ({
+      ...rule(`mutations[${index}]`, `Mutation ${index + 1} of ${mutations.length}`, expression),
+      note: `Patch type: ${patchType}`,
+    })),
+    ...auditAnnotations.map(({ key, valueExpression }, index) =>
+      rule(`auditAnnotations[${index}]`, `Audit annotation ${key}`, valueExpression),
+    ),
+  ]
+  const others = [...unplaced].map(({ fieldRef, text }) => ({
+    path: fieldRef,
+    title: `Type-check warning for ${fieldRef}`,
+    code: null,
+    message: '',
+    note: text,
+  }))
+  return [...rules, ...others]
+}
+
+export function typeCheckOf({ typeChecking }: Policy): NonNullable<CatalogPolicy['check']> {
+  switch (typeChecking.state) {
+    case 'checked': {
+      const label = typeChecking.gaps === '' ? 'type-checked' : 'partly type-checked'
+      return { meaning: 'good', label, detail: typeChecking.gaps }
+    }
+    case 'warnings': {
+      const label = counted(typeChecking.warnings.length, 'type-check warning')
+      return { meaning: 'warning', label, detail: typeChecking.gaps }
+    }
+    case 'stale':
+      return {
+        meaning: 'unknown',
+        label: 'type check outdated',
+        detail: `The results are for generation ${typeChecking.observed}. The current generation is ${typeChecking.generation}.`,
+      }
+    case 'notChecked':
+      return { meaning: 'unknown', label: 'not type-checked', detail: typeChecking.reason }
+  }
+}

@@ -1,0 +1,120 @@
+/** Pod Security Admission, as configured by namespace labels. */
+
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { Labels } from '#shared/admission/model/selectors.ts'
+import {
+  type LevelVersion,
+  labelPrefix,
+  levelText,
+  readPolicy,
+} from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import type { CatalogBinding, CatalogNamespace, CatalogPolicy, Outcome, PolicyAction } from './types.ts'
+
+const modes = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
+  string,
+  PolicyAction
+>
+type Mode = keyof typeof modes
+const modeNames = Object.keys(modes) as readonly Mode[]
+
+const podRule: Rule = {
+  operations: ['CREATE', 'UPDATE'],
+  apiGroups: [''],
+  apiVersions: ['v1'],
+  resources: ['pods'],
+  resourceNames: [],
+  scope: '*',
+}
+
+const summaries = {
+  baseline:
+    'Forbids privileged containers, host namespaces, host ports, hostPath volumes, unsafe capabilities and sysctls, and unconfined security profiles.',
+  restricted:
+    'Includes baseline. Containers must also run as non-root, drop all capabilities, disallow privilege escalation, set a seccomp profile and use only safe volume types.',
+}
+
+const exemptions = 'Exemptions in the API server’s configuration cannot be read.'
+
+const emptyPolicy = {
+  engine: 'Pod Security',
+  kind: 'Pod Security level',
+  ref: null,
+  resourceRules: [podRule],
+  excludedRules: [],
+  rules: [],
+  facts: [],
+  problems: [],
+  tools: [],
+} satisfies Partial<CatalogPolicy>
+
+/** One policy for each level and version in use, with one binding for each mode. */
+export function podSecurityLevels(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
+  const uses = namespaces.flatMap(({ name, labels }) => usesOf(labels ?? {}).map(use => ({ ...use, name })))
+  return [...Map.groupBy(uses, ({ level }) => levelText(level))].map(([name, group]) => {
+    const level = group[0]?.level.level === 'baseline' ? 'baseline' : 'restricted'
+    return {
+      ...emptyPolicy,
+      id: `pod-security/${name}`,
+      name,
+      rules: [{ path: 'level', title: `Level ${level}`, code: null, message: '', note: summaries[level] }],
+      facts: [{ term: 'Exemptions', text: exemptions }],
+      bindings: modeNames.flatMap(mode => {
+        const names = group.filter(use => use.mode === mode).map(use => use.name)
+        const namespaces = [{ type: 'names', field: `${labelPrefix}${mode}`, names }] as const
+        return names.length === 0 ? [] : [{ ...modeBinding(mode, name), namespaces }]
+      }),
+    }
+  })
+}
+
+/** All of Pod Security as one policy. The result is valid only for this namespace. */
+export function podSecurityIn({ labels }: CatalogNamespace): CatalogPolicy {
+  const bindings = usesOf(labels ?? {}).map(({ mode, level }): CatalogBinding => {
+    const state = ({ enforce: 'enforced', warn: 'warned', audit: 'audited' } as const)[mode]
+    const source = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
+    const label = `${labelPrefix}${source}`
+    const reason = `The namespace has the label ${label}=${labels?.[label]}.`
+    return { ...modeBinding(mode, levelText(level)), override: { state, reason } }
+  })
+  return {
+    ...emptyPolicy,
+    id: 'pod-security',
+    name: 'Pod Security',
+    bindings,
+    fallback: withoutLevel(labels),
+  }
+}
+
+function withoutLevel(labels: Labels | null): Outcome {
+  if (labels === null) return { state: 'unknown', reason: 'The namespace’s labels are unknown.' }
+  return labels[`${labelPrefix}enforce`] === 'privileged'
+    ? { state: 'exempt', reason: `The namespace has the label ${labelPrefix}enforce=privileged.` }
+    : {
+        state: 'unknown',
+        reason: `The namespace has no label ${labelPrefix}enforce. The cluster’s default applies, which is privileged unless the API server is configured otherwise.`,
+      }
+}
+
+function usesOf(labels: Labels): readonly { readonly mode: Mode; readonly level: LevelVersion }[] {
+  const policy = readPolicy(labels)
+  return modeNames
+    .map(mode => ({ mode, level: policy[mode] }))
+    .filter(use => use.level.level !== 'privileged')
+}
+
+function modeBinding(mode: Mode, level: string): CatalogBinding {
+  return {
+    id: `pod-security/${level}/${mode}`,
+    name: `${mode}=${level}`,
+    role: 'Mode',
+    ref: null,
+    actions: [modes[mode]],
+    namespaces: [],
+    limits: [],
+    parameter: null,
+    resourceRules: [],
+    excludedRules: [],
+    facts: [],
+    problems: [],
+  }
+}

@@ -1,0 +1,141 @@
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { Labels, NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { TypeWarning } from '#shared/admission/model/typeChecking.ts'
+import type { ObjectRef, SourceNote } from '#shared/kube/index.ts'
+
+/** `Call` is for webhooks, whose response is not known in advance. */
+export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
+
+/**
+ * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is left out.
+ * `inactive`: the policy has no effect in any namespace.
+ */
+export type CoverageState =
+  | 'failing'
+  | 'enforced'
+  | 'unknown'
+  | 'warned'
+  | 'audited'
+  | 'mutated'
+  | 'called'
+  | 'exempt'
+  | 'inactive'
+
+export interface Outcome {
+  readonly state: CoverageState
+  /** A full sentence. */
+  readonly reason: string
+}
+
+export interface CatalogNamespace {
+  readonly name: string
+  /** Null if the Namespace could not be read. */
+  readonly labels: Labels | null
+}
+
+export interface Fact {
+  readonly term: string
+  readonly text: string
+}
+
+export interface CatalogParameter {
+  readonly kind: string
+  /** The name or the selector. */
+  readonly name: string
+  readonly state: 'found' | 'missing' | 'unknown'
+  readonly refs: readonly ObjectRef[]
+}
+
+/** Applies a policy somewhere. An engine without binding objects uses one with a null `ref`. */
+export interface CatalogBinding {
+  /** The `binding` parameter of the address. */
+  readonly id: string
+  readonly name: string
+  /** The caption in the graph, such as `Binding` or `Constraint`. */
+  readonly role: string
+  readonly ref: ObjectRef | null
+  readonly actions: readonly PolicyAction[]
+  /** All must hold. Null if the binding matches only cluster-scoped resources. */
+  readonly namespaces: readonly NamespaceCondition[] | null
+  /** Sentences on what else limits the binding inside a namespace, such as an object selector. */
+  readonly limits: readonly string[]
+  /** Replaces the result of `actions` in the listed matching namespaces, or in all of them. */
+  readonly override?: Outcome & { readonly namespaces?: readonly string[] }
+  readonly parameter: CatalogParameter | null
+  /** Empty if the binding does not narrow the policy's rules. */
+  readonly resourceRules: readonly Rule[]
+  readonly excludedRules: readonly Rule[]
+  readonly facts: readonly Fact[]
+  readonly problems: readonly EntryFinding[]
+}
+
+export interface CatalogCode {
+  readonly language: 'cel' | 'text'
+  readonly text: string
+  readonly warnings: readonly TypeWarning[]
+}
+
+/** A validation, mutation, variable or match condition. */
+export interface CatalogRule {
+  /** The `rule` parameter of the address, such as `validations[1]`. */
+  readonly path: string
+  readonly title: string
+  readonly code: CatalogCode | null
+  readonly message: string
+  readonly messageCode?: CatalogCode
+  readonly note?: string
+}
+
+export interface PolicyStatus {
+  readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
+  readonly label: string
+}
+
+export interface CatalogPolicy {
+  /** The `policy` parameter of the address. Unique across engines. */
+  readonly id: string
+  /** The display name, such as `Kubernetes` or `Kyverno`. */
+  readonly engine: string
+  /** With `name`, this identifies the policy in audit results. */
+  readonly kind: string
+  readonly name: string
+  /** Null for a Pod Security level, and for a missing policy that a binding references. */
+  readonly ref: ObjectRef | null
+  readonly resourceRules: readonly Rule[]
+  readonly excludedRules: readonly Rule[]
+  readonly rules: readonly CatalogRule[]
+  readonly bindings: readonly CatalogBinding[]
+  /** Replaces the result for namespaces that no listed binding covers, for example if bindings are unreadable. */
+  readonly fallback?: Outcome
+  /** The result of checking the rules, such as the API server's type check. */
+  readonly check?: PolicyStatus & { readonly detail: string }
+  readonly facts: readonly Fact[]
+  /** Without the problems of its bindings. */
+  readonly problems: readonly EntryFinding[]
+  /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
+  readonly changedAt?: number
+  /** The exceptions, and the native policy that is generated from this one. */
+  readonly related?: readonly { readonly role: string; readonly ref: ObjectRef; readonly note: string }[]
+  /** The IDs of the generated native policy and its bindings. Links to them select this policy. */
+  readonly aliases?: readonly string[]
+  /** The IDs of the webhooks that run the policy. */
+  readonly webhooks?: readonly string[]
+  /** Hashes for comparing an engine's policy between clusters. A hash is empty if objects could not be read. */
+  readonly digests?: Readonly<Record<'spec' | 'constraints' | 'exceptions', string>>
+  /** The Gatehouse tools that can evaluate this policy. */
+  readonly tools: readonly ('audit' | 'playground')[]
+}
+
+/** What one engine contributes. An engine that is not installed returns two empty lists. */
+export interface CatalogSource {
+  readonly sources: readonly SourceNote[]
+  readonly policies: readonly CatalogPolicy[]
+}
+
+export interface PolicyCatalog extends CatalogSource {
+  /** Sorted by name. Null if namespaces could not be listed. */
+  readonly namespaces: readonly CatalogNamespace[] | null
+  /** The source is a snapshot, so a kind that is not in `sources` may still have objects. */
+  readonly isPartial?: boolean
+}

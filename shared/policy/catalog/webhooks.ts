@@ -1,0 +1,55 @@
+import { failureReason } from '#shared/admission/health/health.ts'
+import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { matchLimits, selectorCondition } from './match.ts'
+import type { CatalogPolicy, Outcome } from './types.ts'
+
+/** A webhook in the form of a policy, for Coverage. */
+export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
+  const { id, ref, webhook, reach, problems } = entry
+  const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
+  const override = overrideOf(entry, failureReason(entry, health))
+  return {
+    id: `webhook/${id}`,
+    engine: kind,
+    kind,
+    name: webhook.name,
+    ref,
+    resourceRules: webhook.rules,
+    excludedRules: [],
+    rules: [],
+    bindings: [
+      {
+        id,
+        name: webhook.configuration,
+        role: 'Configuration',
+        ref,
+        actions: ['Call'],
+        namespaces: reach.namespacedKinds
+          ? selectorCondition('namespaceSelector', webhook.namespaceSelector)
+          : null,
+        limits: matchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
+        ...(override && { override }),
+        parameter: null,
+        resourceRules: [],
+        excludedRules: [],
+        facts: [],
+        problems: [],
+      },
+    ],
+    facts: [],
+    problems,
+    tools: [],
+  }
+}
+
+function overrideOf({ webhook, problems }: WebhookEntry, failure: string | undefined): Outcome | null {
+  if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
+    return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
+  if (failure === undefined) return null
+  const reason =
+    webhook.failurePolicy.value === 'Ignore'
+      ? `The webhook is failing: ${failure}. With failurePolicy Ignore, requests are allowed unchecked.`
+      : `The webhook is failing: ${failure}. With failurePolicy Fail, matching requests are denied.`
+  return { state: 'failing', reason }
+}

@@ -1,0 +1,36 @@
+import { engineCluster, engineProblems } from '#shared/policy/catalog/engines/problems.ts'
+import { type Draft, objectOfWebhook, type Scene } from '../scene.ts'
+
+export function engines({ sources, webhooks, health }: Scene): readonly Draft[] {
+  if (sources.engines === undefined) return []
+  const { policies, exceptions } = sources.engines
+  const problems = engineProblems(engineCluster(sources.engines, sources, webhooks.webhooks, health))
+  const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
+  return [
+    ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
+      id,
+      objects: [{ kind, ref }, ...webhooks.map(entry => objectOfWebhook(entry))],
+      evidence: [problem.detail],
+    })),
+    ...[...Map.groupBy(deprecated, ({ kind }) => kind)].map(
+      ([kind, objects]): Draft => ({
+        id: 'kyverno-kind-deprecated',
+        objects: objects.slice(0, 20).map(({ ref }) => ({ kind, ref })),
+        evidence: [
+          `The cluster has ${objects.length} kyverno.io ${kind} ${objects.length === 1 ? 'object' : 'objects'}.`,
+        ],
+      }),
+    ),
+  ]
+}
+
+/** What the engine checks could not read. */
+export function engineGaps({ sources }: Scene): readonly string[] {
+  const gaps = (sources.engines?.gaps ?? []).map(
+    ({ kind, why }) => `${kind} objects were not fully checked. ${why}`,
+  )
+  const isUnknown = sources.engines?.exceptions.some(({ isEnabled }) => isEnabled === null)
+  return isUnknown
+    ? [...gaps, 'Kyverno’s Deployment could not be read, so it is unknown whether exceptions are enabled.']
+    : gaps
+}

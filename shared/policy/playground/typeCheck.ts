@@ -1,0 +1,109 @@
+import { readPolicy } from '#shared/admission/model/policies.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import type { Compiled } from '#shared/cel/index.ts'
+import {
+  declareSchema,
+  PolicyCompiler,
+  providerOf,
+  readSchema,
+  usableMinor,
+} from '#shared/cel/kubernetes/index.ts'
+import type { SchemaSet } from '#shared/diff/index.ts'
+import { type KubeObject, ownValue } from '#shared/kube/index.ts'
+import {
+  type ExpressionText,
+  type ExpressionTexts,
+  textsOfPolicy,
+  textsOfWebhook,
+} from '#shared/policy/findings/expressions.ts'
+
+/** The expressions of one policy or webhook, which all see the same kinds. */
+export interface ExpressionGroup extends ExpressionTexts {
+  /** The start of the path of every expression in the group, such as `webhooks[0].`. */
+  readonly prefix: string
+  readonly rules: readonly Rule[]
+  readonly paramKind: { readonly apiVersion: string; readonly kind: string } | null
+}
+
+export interface ExpressionIssue {
+  readonly field: string
+  readonly message: string
+  /** Offset in the expression, or -1. */
+  readonly at: number
+  /** The kinds for which type checking fails. Null for a compile error, which the API server rejects. */
+  readonly kinds: readonly string[] | null
+}
+
+/** Empty unless the object is a policy or a webhook configuration. */
+export function expressionGroups(object: KubeObject): readonly ExpressionGroup[] {
+  if (!object.apiVersion.startsWith('admissionregistration.k8s.io/')) return []
+  if (object.kind.endsWith('AdmissionPolicy')) {
+    const policy = readPolicy(object)
+    return [
+      { ...textsOfPolicy(policy), prefix: 'spec.', rules: policy.match.rules, paramKind: policy.paramKind },
+    ]
+  }
+  if (!object.kind.endsWith('WebhookConfiguration')) return []
+  return readWebhooks(object).map(webhook => {
+    const prefix = `webhooks[${webhook.index}].`
+    const texts = textsOfWebhook(webhook).texts.map(text => ({ ...text, field: prefix + text.field }))
+    return { texts, hasParams: false, prefix, rules: webhook.rules, paramKind: null }
+  })
+}
+
+export interface TypeCheckSetup {
+  readonly minor: number
+  readonly kinds: readonly { readonly kind: string; readonly schema: SchemaSet }[]
+  readonly params: SchemaSet | null
+}
+
+/** Compiles the expressions as the API server does on a write, then type-checks them against each kind. */
+export function checkExpressions(
+  { texts, hasParams }: ExpressionTexts,
+  { minor, kinds, params }: TypeCheckSetup,
+): readonly ExpressionIssue[] {
+  const options = { minor: usableMinor(minor, 'new'), hasParams }
+  const errors = issuesOf(texts, new PolicyCompiler(options))
+  const broken = new Set(errors.map(({ field }) => field))
+  const paramTypes = params === null ? null : typesOf(params)
+  const warnings = new Map<string, ExpressionIssue>()
+  for (const { kind, schema } of kinds.length === 0 ? [{ kind: '', schema: null }] : kinds) {
+    const objectTypes = schema === null ? null : typesOf(schema)
+    const typed = {
+      provider: providerOf(new Map([...(objectTypes?.structs ?? []), ...(paramTypes?.structs ?? [])]), true),
+      ...(objectTypes === null ? {} : { object: objectTypes.type }),
+      ...(paramTypes === null ? {} : { params: paramTypes.type }),
+    }
+    for (const issue of issuesOf(texts, new PolicyCompiler({ ...options, typed }))) {
+      // The type checker does not declare authorizer.requestResource, although it exists at run time.
+      const source = texts.find(({ field }) => field === issue.field)?.source ?? ''
+      if (broken.has(issue.field) || source.startsWith('.requestResource', issue.at)) continue
+      const key = `${issue.field} ${issue.at}`
+      const earlier = warnings.get(key)
+      warnings.set(key, { ...(earlier ?? issue), kinds: [...new Set([...(earlier?.kinds ?? []), kind])] })
+    }
+  }
+  return [...errors, ...warnings.values()]
+}
+
+function issuesOf(texts: readonly ExpressionText[], compiler: PolicyCompiler): readonly ExpressionIssue[] {
+  const compile = ({ place, source, name }: ExpressionText): Compiled =>
+    name === undefined
+      ? compiler.compile(place === 'policyMatchCondition' ? 'newPolicyMatchCondition' : place, source)
+      : compiler.addVariable(name, source)
+  return texts.flatMap(text =>
+    compile(text).issues.map(({ message, at }) => ({ field: text.field, message, at, kinds: null })),
+  )
+}
+
+const declared = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
+
+function typesOf(set: SchemaSet): ReturnType<typeof declareSchema> {
+  if (!declared.has(set)) {
+    const resolve = (reference: string): unknown =>
+      ownValue(set.schemas, reference.slice(reference.lastIndexOf('/') + 1))
+    declared.set(set, declareSchema(readSchema(resolve(set.root), resolve), set.root, true))
+  }
+  return declared.get(set) ?? null
+}

@@ -1,0 +1,56 @@
+/** In a PolicyTest, Kyverno's and Gatekeeper's policies run behind stand-in webhooks, at their usual place in the chain. */
+
+import { engineOfWebhook } from '#shared/admission/engines/engine.ts'
+import type { EngineState } from '#shared/admission/engines/model.ts'
+import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+
+const standIns = {
+  kyverno: {
+    mutating: ['kyverno-resource-mutating-webhook-cfg', 'mutate.kyverno.svc'],
+    validating: ['kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc'],
+  },
+  gatekeeper: {
+    mutating: ['gatekeeper-mutating-webhook-configuration', 'mutation.gatekeeper.sh'],
+    validating: ['gatekeeper-validating-webhook-configuration', 'validation.gatekeeper.sh'],
+  },
+} as const
+
+export const isStandIn = (configuration: string): boolean =>
+  Object.values(standIns).some(({ mutating, validating }) =>
+    [mutating[0], validating[0]].some(name => name === configuration),
+  )
+
+const isEngineConfiguration = (object: KubeObject): boolean =>
+  object.kind.endsWith('WebhookConfiguration') &&
+  readWebhooks(object).some(webhook => engineOfWebhook(webhook) !== null)
+
+/** Replaces the engines' own webhook configurations. */
+export function withStandIns(objects: readonly KubeObject[], state: EngineState): readonly KubeObject[] {
+  const configurations = state.installations.flatMap(({ engine, policies }) =>
+    (['mutating', 'validating'] as const)
+      .filter(phase => policies.some(({ checks }) => checks.some(({ webhook }) => webhook?.phase === phase)))
+      .map(phase => ({
+        apiVersion: 'admissionregistration.k8s.io/v1',
+        kind: `${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration`,
+        metadata: { name: standIns[engine][phase][0] },
+        webhooks: [
+          {
+            name: standIns[engine][phase][1],
+            clientConfig: { url: 'https://policy-test.invalid' },
+            sideEffects: 'None',
+            admissionReviewVersions: ['v1'],
+            rules: [
+              {
+                apiGroups: ['*'],
+                apiVersions: ['*'],
+                resources: ['*/*'],
+                operations: engine === 'kyverno' ? ['*'] : ['CREATE', 'UPDATE'],
+              },
+            ],
+          },
+        ],
+      })),
+  )
+  return [...objects.filter(object => !isEngineConfiguration(object)), ...configurations]
+}

@@ -1,0 +1,198 @@
+/** The `suite.yaml` files of `gator verify`. Source: gatekeeper, pkg/gator/verify. */
+
+import { evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
+import type { EngineResult } from '#shared/admission/engines/model.ts'
+import type { Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { once } from '#shared/async/index.ts'
+import { CelError, compilePattern } from '#shared/cel/index.ts'
+import { at, isMapping, type KubeObject, objectOf, stringsOf, textAt } from '#shared/kube/index.ts'
+import { counted } from '#shared/text/index.ts'
+import {
+  type CaseResult,
+  engineValidations,
+  failed,
+  failedValidations,
+  type Node,
+  passed,
+  queriesOf,
+  type Suite,
+  type SuiteSource,
+  type TestCase,
+  undetermined,
+} from './suite.ts'
+import { type TestWorld, testRequest, testWorld } from './world.ts'
+
+export function readGatorSuite(root: Node, source: SuiteSource): Suite {
+  const tests = root.rejectTypos('tests', 'skip').get('tests').requiredItems()
+  const suites =
+    root.get('skip').value === true
+      ? []
+      : tests.filter(test => test.get('skip').value !== true).map(test => readTest(test, source))
+  return {
+    cases: suites.flatMap(({ cases }) => cases),
+    validations: suites.flatMap(({ validations }) => validations),
+  }
+}
+
+function loadOne(file: Node, source: SuiteSource): KubeObject {
+  const [object, other] = file.load(source)
+  if (object === undefined || other !== undefined)
+    throw file.error('must name a file with exactly one object')
+  return object
+}
+
+function readTest(test: Node, source: SuiteSource): Suite {
+  test.rejectTypos('template', 'constraint', 'expansion', 'cases', 'invalid', 'skip')
+  const name = test.get('name').text()
+  if (test.get('invalid').value === true) {
+    const run = (): CaseResult =>
+      undetermined('Gatehouse does not validate constraints. Use gator verify for this test.')
+    return { cases: [{ name, path: test.path, run }], validations: [] }
+  }
+  const expansion = test.get('expansion')
+  const policies = [
+    loadOne(test.get('template'), source),
+    loadOne(test.get('constraint'), source),
+    ...(expansion.text() ? expansion.load(source) : []),
+  ]
+  const state = readEngines(testWorld(source, policies, []), true)
+  if (state.policies.length === 0) throw test.get('template').error('must name a ConstraintTemplate')
+  if (state.policies.every(({ checks }) => checks.length === 0))
+    throw test.get('constraint').error('must name a constraint of the template’s kind')
+  const cases = test
+    .get('cases')
+    .requiredItems()
+    .filter(each => each.get('skip').value !== true)
+  const parsed = cases.map(each => readCase(each, policies, source))
+  const matchesAny = once(() =>
+    parsed.some(({ evaluate }) => evaluate(() => undefined).some(({ outcome }) => outcome !== 'notMatched')),
+  )
+  return {
+    validations: engineValidations(state),
+    cases: parsed.map(({ node, assertions, evaluate }) => ({
+      name: `${name}/${node.get('name').text()}`,
+      path: node.path,
+      run: rego => {
+        const results = evaluate(rego)
+        return {
+          ...compare(assertions, results, matchesAny),
+          failed: failedValidations(results),
+          queries: queriesOf(results),
+        }
+      },
+    })),
+  }
+}
+
+interface Case {
+  readonly node: Node
+  readonly assertions: readonly Assertion[]
+  evaluate(rego: Parameters<TestCase['run']>[0]): readonly EngineResult[]
+}
+
+interface Assertion {
+  readonly count: number | 'some'
+  readonly pattern: string
+  matches(message: string): boolean
+}
+
+const violationWords = new Map<unknown, Assertion['count']>([
+  [undefined, 'some'],
+  [true, 'some'],
+  ['yes', 'some'],
+  [false, 0],
+  ['no', 0],
+])
+
+function readAssertion(node: Node): Assertion {
+  const violations = node.allowKeys('violations', 'message').get('violations')
+  const { value } = violations
+  const count =
+    violationWords.get(value) ??
+    (typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : undefined)
+  if (count === undefined) throw violations.error('must be yes, no or a number')
+  const pattern = node.get('message').text()
+  const compiled = compilePattern(pattern)
+  if (compiled instanceof CelError)
+    throw node.get('message').error(`is not a valid regular expression: ${compiled.message}`)
+  return { count, pattern, matches: message => compiled.matcher(message).find() }
+}
+
+function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSource): Case {
+  node.rejectTypos('object', 'inventory', 'assertions', 'skip')
+  const object = loadOne(node.get('object'), source)
+  const inventory = node
+    .get('inventory')
+    .items()
+    .flatMap(file => file.load(source))
+  const assertions = node.get('assertions').requiredItems().map(readAssertion)
+  const review =
+    object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')
+      ? (object.request ?? {})
+      : null
+  const sent =
+    review === null
+      ? object
+      : node
+          .get('object')
+          .asObject(at(review, 'object') ?? at(review, 'oldObject'), 'names an AdmissionReview whose object')
+  return {
+    node,
+    assertions,
+    evaluate: rego => {
+      const world = testWorld(source, [...policies, ...inventory], [sent])
+      const request = review === null ? testRequest(world, sent, {}) : reviewRequest(review, sent, world)
+      return evaluateEngines(readEngines(world, true), request, world, {
+        point: 'test',
+        rego,
+        isBareObject: review === null,
+      })
+    },
+  }
+}
+
+function reviewRequest(review: unknown, sent: KubeObject, world: TestWorld): TraceRequest {
+  const base = testRequest(world, sent, {})
+  const objectAt = (key: string): TraceRequest['object'] =>
+    isMapping(at(review, key)) ? objectOf(at(review, key)) : null
+  const operation = textAt(review, 'operation') as Operation
+  return {
+    ...base,
+    operation,
+    subresource: textAt(review, 'subResource'),
+    namespace: textAt(review, 'namespace') || base.namespace,
+    object: operation === 'DELETE' ? null : objectAt('object'),
+    oldObject: objectAt('oldObject'),
+    dryRun: at(review, 'dryRun') === true,
+    user: {
+      username: textAt(review, 'userInfo', 'username'),
+      groups: stringsOf(at(review, 'userInfo', 'groups')),
+    },
+  }
+}
+
+function compare(
+  assertions: readonly Assertion[],
+  results: readonly EngineResult[],
+  matchesAnyCase: () => boolean,
+): CaseResult {
+  const withOutcome = (wanted: EngineResult['outcome']): EngineResult | undefined =>
+    results.find(({ outcome }) => outcome === wanted)
+  const open = withOutcome('notEvaluated')
+  if (open !== undefined) return undetermined(open.reason)
+  const error = withOutcome('error')
+  if (error?.check.rule.language === 'rego') return failed(error.reason)
+  const mismatch = withOutcome('notMatched')
+  const remark = mismatch === undefined ? '' : `The constraint does not match: ${mismatch.reason}`
+  const messages = results.flatMap(({ outcome, messages = [] }) => (outcome === 'fail' ? messages : []))
+  for (const { count, pattern, matches } of assertions) {
+    const actual = messages.filter(matches).length
+    if (count === 'some' ? actual > 0 : actual === count) continue
+    const wanted = `${count === 'some' ? 'a violation' : counted(count, 'violation')}${pattern === '' ? '' : ` matching ${JSON.stringify(pattern)}`}`
+    return failed(`Expected ${wanted}, but got ${actual}. ${remark || messages.join('; ')}`.trim())
+  }
+  // `violations: no` is gator's only way to test an exemption, so a mismatch passes if another case matches.
+  if (mismatch !== undefined && !matchesAnyCase())
+    return failed(`The constraint matches no case of this test: ${mismatch.reason}`)
+  return { ...passed, message: remark }
+}

@@ -1,0 +1,235 @@
+/** Gatehouse's own format, which runs each request through the whole admission chain. */
+
+import { collectingQueries, readEngines } from '#shared/admission/engines/engine.ts'
+import type { EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
+import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { readPolicy } from '#shared/admission/model/policies.ts'
+import { withChildren } from '#shared/admission/trace/children.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
+import type { Trace, TraceRequest, World } from '#shared/apiserver/request/types.ts'
+import { identityOf, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isStandIn, withStandIns } from './engineWebhooks.ts'
+import {
+  type CaseResult,
+  engineValidations,
+  failed,
+  firstDifference,
+  isFalse,
+  type Node,
+  passed,
+  type Suite,
+  type SuiteSource,
+  type TestCase,
+  undetermined,
+  type Validation,
+} from './suite.ts'
+import { inNamespace, testRequest, testWorld } from './world.ts'
+
+export const nativeApiVersion = 'gatehouse/v1'
+const nativeKind = 'ValidatingAdmissionPolicy'
+
+const objectsOf = (node: Node, source: SuiteSource): readonly KubeObject[] =>
+  isMapping(node.value) ? [node.asObject(node.value)] : node.load(source)
+
+function objectOf(node: Node, source: SuiteSource): KubeObject {
+  const [object, other] = objectsOf(node, source)
+  if (object === undefined || other !== undefined) throw node.error('must be exactly one object')
+  return object
+}
+
+interface Setup {
+  readonly source: SuiteSource
+  readonly objects: readonly KubeObject[]
+  readonly state: EngineState
+  readonly validations: readonly Validation[]
+  readonly compiled: CompiledPolicies
+  readonly hasPolicies: boolean
+}
+
+export function readNativeSuite(root: Node, source: SuiteSource): Suite {
+  root
+    .allowKeys('apiVersion', 'kind', 'metadata', 'objects', 'tests')
+    .get('apiVersion')
+    .choice([nativeApiVersion])
+  const written = root
+    .get('objects')
+    .items()
+    .flatMap(node => objectsOf(node, source))
+  const state = readEngines(testWorld(source, written, []), true)
+  const native = written
+    .filter(({ kind }) => kind === nativeKind)
+    .map(readPolicy)
+    .flatMap(({ name, validations }) =>
+      validations.map(({ expression }, index) => ({
+        kind: nativeKind,
+        policy: name,
+        field: `spec.validations[${index}].expression`,
+        expression,
+      })),
+    )
+  const validations = [...native, ...engineValidations(state)]
+  const hasPolicies =
+    state.policies.length > 0 || written.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
+  const setup = {
+    source,
+    state,
+    validations,
+    hasPolicies,
+    objects: withStandIns(written, state),
+    compiled: new CompiledPolicies(),
+  }
+  return {
+    cases: root
+      .get('tests')
+      .requiredItems()
+      .map(test => readCase(test, setup)),
+    validations,
+  }
+}
+
+interface Expectation {
+  readonly verdict: 'allowed' | 'denied'
+  readonly policy: string
+  readonly matched: boolean | 'any' | undefined
+  readonly message: string
+  readonly warnings: readonly string[] | undefined
+  readonly object: unknown
+}
+
+function readExpectation(node: Node): Expectation {
+  node.required().allowKeys('verdict', 'policy', 'matched', 'message', 'warnings', 'object')
+  const [matched, warnings, object] = [node.get('matched'), node.get('warnings'), node.get('object')]
+  if (matched.isSet && typeof matched.value !== 'boolean' && matched.value !== 'any')
+    throw matched.error('must be true, false or any')
+  if (object.isSet && !isMapping(object.value)) throw object.error('must be a mapping')
+  return {
+    verdict: node.get('verdict').choice(['allowed', 'denied']),
+    policy: node.get('policy').text(),
+    matched: matched.value as Expectation['matched'],
+    message: node.get('message').text(),
+    warnings: warnings.isSet ? warnings.items().map(each => each.text()) : undefined,
+    object: object.value,
+  }
+}
+
+function readCase(test: Node, setup: Setup): TestCase {
+  test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
+  const { source, state, compiled } = setup
+  const object = objectOf(test.get('object'), source)
+  const old = test.get('oldObject').isSet ? objectOf(test.get('oldObject'), source) : undefined
+  const operation = test
+    .get('operation')
+    .choice(['CREATE', 'UPDATE', 'DELETE'], old === undefined ? 'CREATE' : 'UPDATE')
+  if ((operation === 'UPDATE') !== (old !== undefined))
+    throw test.get('oldObject').error('must be set for UPDATE, and only then')
+  const userNode = test.get('user').allowKeys('username', 'groups')
+  const user = userNode.isSet
+    ? {
+        username: userNode.get('username').required().text(),
+        groups: userNode
+          .get('groups')
+          .items()
+          .map(each => each.text()),
+      }
+    : { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
+  const allowsWebhooks = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'
+  const expectation = readExpectation(test.get('expect'))
+  return {
+    name: test.get('name').required().text(),
+    path: test.path,
+    run: rego => {
+      const base = testWorld(source, setup.objects, [object])
+      const place = base.resourceOf(object).namespaced ? inNamespace : (each: KubeObject) => each
+      const sent = testRequest(base, place(object), { operation, user, oldObject: old && place(old) })
+      const request: TraceRequest =
+        object.kind === 'Namespace' ? { ...sent, namespace: identityOf(object).name } : sent
+      const world: World = {
+        ...base,
+        webhookAnswer: ({ configuration }) =>
+          allowsWebhooks && !isStandIn(configuration) ? { type: 'answered', allowed: true } : null,
+      }
+      const queries: RegoQuery[] = []
+      const engines = { offline: state, rego: collectingQueries(rego, queries) }
+      const trace = traceRequest(request, world, { compiled, engines, authorize: () => undefined })
+      const steps = withChildren(trace.steps)
+      const failing = setup.validations.filter(({ kind, policy, field }) =>
+        steps.some(
+          step =>
+            step.kind === kind &&
+            step.name === policy &&
+            step.expressions?.some(each => each.field === field && isFalse(each)),
+        ),
+      )
+      return { ...compare(expectation, trace, setup.hasPolicies), failed: failing, queries }
+    },
+  }
+}
+
+/** A policy's part in a request. */
+interface Participant {
+  /** The policy's name and its binding's. */
+  readonly names: readonly (string | undefined)[]
+  readonly isPolicy: boolean
+  readonly isMatched: boolean
+  readonly denies: boolean
+  readonly reason: string
+}
+
+function participantsOf({ steps }: Trace): readonly Participant[] {
+  return withChildren(steps)
+    .filter(({ webhook, name }) => webhook === undefined || !isStandIn(name))
+    .map(({ phase, kind, name, binding, outcome, reason }) => ({
+      names: [name, binding, phase === 'builtIn' ? kind : undefined],
+      isPolicy: phase.endsWith('Policy'),
+      isMatched: outcome !== 'notMatched' && outcome !== 'skipped',
+      denies: outcome === 'denied',
+      reason,
+    }))
+}
+
+function compare(expected: Expectation, trace: Trace, hasPolicies: boolean): CaseResult {
+  const { verdict, status, steps, warnings } = trace
+  const open = steps
+    .flatMap(({ children = [] }) => children)
+    .find(({ outcome }) => outcome === 'unknown')?.reason
+  if (verdict === 'unknown' || verdict === 'incomplete') {
+    const step = steps.find(({ outcome }) => outcome === 'unknown' || outcome === 'called')
+    const webhook =
+      step?.webhook && `The response of webhook ${step.webhook} is unknown. Set assumeWebhooks: allow.`
+    return undetermined(
+      open ?? webhook ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
+    )
+  }
+  const all = participantsOf(trace)
+  const named = all.filter(({ names, isPolicy }) =>
+    expected.policy === '' ? isPolicy : names.includes(expected.policy),
+  )
+  const isMatched = named.some(each => each.isMatched)
+  const cause = status?.message ?? (isMatched ? '' : (named[0]?.reason ?? ''))
+  if (verdict !== expected.verdict)
+    return failed(`Expected ${expected.verdict}, but the request is ${verdict}. ${cause}`.trim())
+  if (verdict === 'allowed' && open !== undefined) return undetermined(open)
+  if (expected.policy !== '' && named.length === 0)
+    return failed(`${expected.policy} has no part in the request. ${cause}`.trim())
+  const mustMatch = expected.matched ?? (expected.policy !== '' || hasPolicies ? true : undefined)
+  if (mustMatch === false && isMatched)
+    return failed(`Expected no match, but ${expected.policy || 'a policy'} matches.`)
+  if (mustMatch === true && verdict === 'denied' && !named.some(({ denies }) => denies))
+    return failed(`The request is denied, but not by ${expected.policy || 'a policy'}: ${cause}`)
+  if (mustMatch === true && !isMatched)
+    return failed(`No policy was evaluated. ${cause} If that is intended, set expect.matched to false.`)
+  if (!(status?.message ?? '').includes(expected.message))
+    return failed(
+      `Expected a message containing ${JSON.stringify(expected.message)}, but got: ${status?.message ?? 'none'}`,
+    )
+  const missing = expected.warnings?.find(text => !warnings.some(warning => warning.includes(text)))
+  if (missing !== undefined)
+    return failed(
+      `Expected a warning containing ${JSON.stringify(missing)}, but got: ${warnings.join('; ') || 'none'}`,
+    )
+  if (expected.warnings?.length === 0 && warnings.length > 0)
+    return failed(`Expected no warnings, but got: ${warnings.join('; ')}`)
+  const difference =
+    expected.object === undefined ? null : firstDifference(expected.object, trace.objects.at(-1) ?? {})
+  return difference === null ? passed : failed(`The admitted object differs at ${difference}.`)
+}

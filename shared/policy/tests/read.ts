@@ -1,0 +1,16 @@
+import { textAt } from '#shared/kube/index.ts'
+import { readGatorSuite } from './gator.ts'
+import { readKyvernoTest } from './kyverno.ts'
+import { readNativeSuite } from './native.ts'
+import { Node, type Suite, type SuiteSource } from './suite.ts'
+
+/** Reads one suite document and the files that it names. @throws SuiteError */
+export function readSuite(document: unknown, source: SuiteSource): Suite {
+  const root = new Node(document)
+  // Kyverno still accepts test files without apiVersion and kind.
+  const kind = textAt(document, 'kind') || (root.get('policies').isSet ? 'Test' : '')
+  if (kind === 'Test') return readKyvernoTest(root, source)
+  if (kind === 'Suite') return readGatorSuite(root, source)
+  if (kind === 'PolicyTest') return readNativeSuite(root, source)
+  throw root.get('kind').error('must be Test (Kyverno), Suite (gator) or PolicyTest')
+}

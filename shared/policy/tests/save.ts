@@ -1,0 +1,54 @@
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { printYaml } from '#shared/diff/index.ts'
+import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { nativeApiVersion } from './native.ts'
+
+export interface SavedTest {
+  readonly request: TraceRequest
+  /** The policies involved, with their bindings, parameters, exceptions, CRDs and the Namespace. */
+  readonly objects: readonly KubeObject[]
+  readonly verdict: 'allowed' | 'denied'
+  /** The policy or built-in plugin that denies the request, or a policy that evaluates an allowed one. */
+  readonly policy?: string
+  /** Part of the denial. Use the policy's own message, without the name of an engine's webhook. */
+  readonly message?: string
+}
+
+const serverFields = ['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+
+const omit = (fields: unknown, keys: readonly string[]): Fields =>
+  Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !keys.includes(key)))
+
+/** Removes fields that the API server sets, and empties the values of a Secret. */
+function portable(object: Fields): Fields {
+  const metadata = omit(object.metadata, serverFields)
+  const annotations =
+    metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastApplied])
+  const secretKeys =
+    object.kind === 'Secret' ? ['data', 'stringData'].filter(key => object[key] !== undefined) : []
+  const emptied = secretKeys.map(key => [
+    key,
+    Object.fromEntries(Object.keys(fieldsOf(object[key])).map(name => [name, ''])),
+  ])
+  return { ...object, ...Object.fromEntries(emptied), metadata: { ...metadata, annotations } }
+}
+
+/** The text of a self-contained PolicyTest. Null for a request that the format cannot express. */
+export function writePolicyTest({ request, objects, verdict, policy, message }: SavedTest): string | null {
+  const { operation, kind, name, user, oldObject } = request
+  const object = request.object ?? oldObject
+  if (object === null || !request.isObjectKnown || request.subresource !== '' || operation === 'CONNECT')
+    return null
+  const test = {
+    name: `${operation.toLowerCase()} ${kind.kind} ${name} is ${verdict}`,
+    operation,
+    object: portable(object),
+    oldObject: operation === 'UPDATE' && oldObject !== null ? portable(oldObject) : undefined,
+    user: user.username === '' ? undefined : { username: user.username, groups: user.groups },
+    expect: { verdict, policy, message, matched: policy === undefined ? 'any' : undefined },
+  }
+  // A quota's usage is part of the test. Other statuses describe the cluster that the objects came from.
+  const stored = objects.map(each => portable(each.kind === 'ResourceQuota' ? each : omit(each, ['status'])))
+  return printYaml({ apiVersion: nativeApiVersion, kind: 'PolicyTest', objects: stored, tests: [test] })
+}

@@ -1,0 +1,198 @@
+import type { EngineOptions, EngineResult, EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
+import type { ExpressionTrace, SchemaKnown, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { at, type Fields, isMapping, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { nearestName } from '#shared/text/index.ts'
+
+/** A path in the suite document. */
+export type Path = readonly (string | number)[]
+
+/** A malformed suite. */
+export class SuiteError extends Error {
+  readonly path: Path
+
+  constructor(path: Path, message: string) {
+    super(message)
+    this.path = path
+  }
+}
+
+/** Discovery and schemas of the built-in kinds. */
+export interface BuiltIns {
+  readonly resources: readonly ResourceInfo[]
+  schema(kind: TraceRequest['kind']): Omit<Extract<SchemaKnown, { state: 'known' }>, 'state'> | null
+}
+
+export interface SuiteSource {
+  readonly builtIns: BuiltIns
+  readonly now: number
+  /** The objects of a file or folder, relative to the suite. @throws SuiteError at `path` */
+  load(file: string, path: Path): readonly Fields[]
+}
+
+/** A CEL validation of a policy under test. */
+export interface Validation {
+  readonly kind: string
+  readonly policy: string
+  readonly field: string
+  readonly expression: string
+}
+
+export interface CaseResult {
+  readonly outcome: 'passed' | 'failed' | 'undetermined'
+  /** Why the case did not pass, or a remark on a pass. */
+  readonly message: string
+  /** The validations that the request failed. */
+  readonly failed?: readonly Validation[]
+  /** Rego that has to run before the case can be decided. */
+  readonly queries?: readonly RegoQuery[]
+}
+
+export interface TestCase {
+  readonly name: string
+  readonly path: Path
+  run(rego: NonNullable<EngineOptions['rego']>): CaseResult
+}
+
+export interface Suite {
+  readonly cases: readonly TestCase[]
+  readonly validations: readonly Validation[]
+}
+
+export const passed: CaseResult = { outcome: 'passed', message: '' }
+export const failed = (message: string): CaseResult => ({ outcome: 'failed', message })
+export const undetermined = (message: string): CaseResult => ({ outcome: 'undetermined', message })
+
+const nameOf = (path: Path): string =>
+  path
+    .map(step => (typeof step === 'number' ? `[${step}]` : `.${step}`))
+    .join('')
+    .slice(1)
+
+/** A value of the suite document with its path. Accessors throw SuiteError for a value of the wrong type. */
+export class Node {
+  readonly value: unknown
+  readonly path: Path
+
+  constructor(value: unknown, path: Path = []) {
+    this.value = value ?? undefined
+    this.path = path
+  }
+
+  get isSet(): boolean {
+    return this.value !== undefined
+  }
+
+  error(problem: string): SuiteError {
+    return new SuiteError(this.path, `${nameOf(this.path) || 'The suite'} ${problem}.`)
+  }
+
+  get(key: string): Node {
+    if (this.isSet && !isMapping(this.value)) throw this.error('must be a mapping')
+    return new Node(at(this.value, key), [...this.path, key])
+  }
+
+  required(): Node {
+    if (!this.isSet || this.value === '') throw this.error('is required')
+    return this
+  }
+
+  /** Rejects other keys, so that a misspelled expectation is not ignored. */
+  allowKeys(...keys: readonly string[]): Node {
+    const other = Object.keys(isMapping(this.value) ? this.value : {}).find(key => !keys.includes(key))
+    if (other !== undefined)
+      throw this.get(other).error(`is not a known field. Use one of: ${keys.join(', ')}`)
+    return this
+  }
+
+  /** For formats of other projects, which gain fields: rejects only keys that resemble one of `keys`. */
+  rejectTypos(...keys: readonly string[]): Node {
+    for (const key of Object.keys(isMapping(this.value) ? this.value : {})) {
+      const near = keys.includes(key) ? null : nearestName(key, keys)
+      if (near !== null) throw this.get(key).error(`is not a known field. Change it to ${near}`)
+    }
+    return this
+  }
+
+  /** A list without entries would check nothing and pass. */
+  requiredItems(): readonly Node[] {
+    const items = this.items()
+    if (items.length === 0) throw this.error('must have at least one entry')
+    return items
+  }
+
+  items(): readonly Node[] {
+    if (!this.isSet) return []
+    if (!Array.isArray(this.value)) throw this.error('must be a list')
+    return this.value.map((item, index) => new Node(item, [...this.path, index]))
+  }
+
+  text(): string {
+    if (this.isSet && typeof this.value !== 'string' && typeof this.value !== 'number')
+      throw this.error('must be a string')
+    return String(this.value ?? '')
+  }
+
+  /** Without a fallback, the value is required. */
+  choice<Choice extends string>(choices: readonly Choice[], fallback?: Choice): Choice {
+    const choice = this.isSet ? choices.find(each => each === this.value) : fallback
+    if (choice === undefined) throw this.error(`must be one of: ${choices.join(', ')}`)
+    return choice
+  }
+
+  /** The objects in the file that the value names. */
+  load(source: SuiteSource): readonly KubeObject[] {
+    const file = this.required().text()
+    return source
+      .load(file, this.path)
+      .map(object => this.asObject(object, `names ${file}, which has an object that`))
+  }
+
+  asObject(object: unknown, subject = 'is an object that'): KubeObject {
+    const missing = ['apiVersion', 'kind'].find(key => textAt(object, key) === '')
+    if (missing !== undefined) throw this.error(`${subject} has no ${missing}`)
+    const metadata = at(object, 'metadata')
+    return (isMapping(metadata) ? object : { ...(object as Fields), metadata: {} }) as KubeObject
+  }
+}
+
+export function engineValidations({ policies }: EngineState): readonly Validation[] {
+  return policies.flatMap(({ kind, ref, rules }) =>
+    rules
+      .flatMap(({ expressions }) => expressions)
+      .filter(({ role }) => role === 'validation')
+      .map(({ field, source }) => ({ kind, policy: ref.name, field, expression: source })),
+  )
+}
+
+export function failedValidations(results: readonly EngineResult[]): readonly Validation[] {
+  return results.flatMap(({ outcome, policy, check, expressions = [] }) =>
+    check.rule.expressions
+      .filter(({ role }) => outcome === 'fail' && role === 'validation')
+      .filter(({ field }) => expressions.some(each => each.field === field && isFalse(each)))
+      .map(({ field, source }) => ({
+        kind: policy.kind,
+        policy: policy.ref.name,
+        field,
+        expression: source,
+      })),
+  )
+}
+
+export const isFalse = ({ result }: ExpressionTrace): boolean =>
+  result.type === 'value' && result.text === 'false'
+
+export const queriesOf = (results: readonly EngineResult[]): readonly RegoQuery[] =>
+  results.flatMap(({ query }) => query ?? [])
+
+/** The first path at which `actual` lacks a value of `expected`, or null. Lists must have the same length. */
+export function firstDifference(expected: unknown, actual: unknown, path: Path = []): string | null {
+  const isList = Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length
+  if (!isList && !(isMapping(expected) && isMapping(actual)))
+    return (expected ?? null) === (actual ?? null) ? null : nameOf(path)
+  for (const [key, value] of Object.entries(expected)) {
+    const step = isList ? Number(key) : key
+    const difference = firstDifference(value, isList ? actual[Number(key)] : at(actual, key), [...path, step])
+    if (difference !== null) return difference
+  }
+  return null
+}

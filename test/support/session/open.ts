@@ -1,0 +1,101 @@
+import type { Authentication, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
+import { openSession, type SignIns } from '#main/cluster/session/index.ts'
+import type { ApiRequest, ClusterSession, OpenedSession, SessionTarget } from '#main/cluster/session/types.ts'
+import { type Log, silentLog } from '#main/platform/diagnostics/log.ts'
+import type { Recorder } from '#main/platform/diagnostics/recorder.ts'
+import type { SettingsStore } from '#main/platform/settings/store.ts'
+import { type Clock, systemClock } from '#shared/async/index.ts'
+import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
+
+const entry: ContextEntry = {
+  id: '/home/me/config#dev',
+  name: 'dev',
+  label: 'dev',
+  source: '/home/me/config',
+  origin: 'kubeconfig',
+  cluster: 'c',
+  server: '',
+  user: 'u',
+  signIn: { type: 'none' },
+  namespace: '',
+  isCurrent: false,
+  isProtected: false,
+  colour: 0,
+  borrowed: [],
+  needsConsent: false,
+}
+
+/** A context as the kubeconfig would resolve it. */
+export function contextTo(server: string, more: Partial<ResolvedContext> = {}): ResolvedContext {
+  return {
+    id: entry.id,
+    name: entry.name,
+    source: entry.source,
+    clusterLabel: 'cluster "c" of /home/me/config',
+    userLabel: 'user "u" of /home/me/config',
+    server,
+    tls: { serverName: '', insecure: false },
+    proxyUrl: '',
+    disableCompression: false,
+    namespace: 'shop',
+    authentication: { type: 'none' },
+    ...more,
+  }
+}
+
+export const token = (text: string): Authentication => ({ type: 'token', token: text })
+
+interface OpenOptions {
+  readonly settings: SettingsStore
+  readonly clock?: Clock
+  readonly signIns?: SignIns
+  readonly pluginPath?: string
+  readonly log?: Log
+  readonly recorder?: Recorder
+}
+
+export function openTo(target: ResolvedContext | SessionTarget, options: OpenOptions): OpenedSession {
+  const {
+    settings,
+    clock = systemClock,
+    signIns,
+    pluginPath = process.env.PATH ?? '',
+    log = silentLog,
+    recorder,
+  } = options
+  return openSession({
+    entry,
+    target: 'type' in target ? target : { type: 'kubeconfig', resolved: target },
+    settings,
+    log,
+    clock,
+    random: () => 0.5,
+    env: process.env,
+    pluginPath: async () => pluginPath,
+    ...(signIns === undefined ? {} : { signIns }),
+    ...(recorder === undefined ? {} : { recorder }),
+  })
+}
+
+/** The state once it fulfils a condition; by default, once the first attempt to connect ended. */
+export function stateWhen(
+  session: ClusterSession,
+  isWanted: (state: SessionState) => boolean = ({ phase }) => phase !== 'connecting',
+): Promise<SessionState> {
+  const { promise, resolve } = Promise.withResolvers<SessionState>()
+  const look = (): void => {
+    if (!isWanted(session.state.get())) return
+    unsubscribe()
+    resolve(session.state.get())
+  }
+  const unsubscribe = session.state.subscribe(look)
+  look()
+  return promise
+}
+
+export const reading = (path: string, more: Partial<ApiRequest> = {}): ApiRequest => ({
+  method: 'GET',
+  path,
+  purpose: `read ${path}`,
+  ...more,
+})

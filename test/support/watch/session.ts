@@ -1,0 +1,161 @@
+import { Agent, request as send } from 'undici'
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { ApiRequest, ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
+import { Observable } from '#shared/async/index.ts'
+import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
+import type { Discovery, SessionPhase, SessionState } from '#shared/ipc/index.ts'
+import { type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+
+export const pods: ResourceInfo = {
+  group: '',
+  version: 'v1',
+  resource: 'pods',
+  kind: 'Pod',
+  singular: 'pod',
+  shortNames: ['po'],
+  categories: ['all'],
+  namespaced: true,
+  verbs: ['get', 'list', 'watch'],
+  preferred: true,
+  subresources: [],
+}
+
+/** The least session that speaks to a server of ours: no authentication, one pool. */
+export class PlainSession implements ClusterSession {
+  readonly context: string
+  readonly state: Observable<SessionState>
+  readonly lastError = new Observable(null)
+  readonly wakeups = new Observable(0)
+  readonly isProtected = false
+  readonly connect = (): never => {
+    throw new Error('a plain session opens no connections')
+  }
+  readonly namespaces = new Observable<readonly string[]>([])
+  suspicions = 0
+  lastResponseAt = Number.NEGATIVE_INFINITY
+  readonly #base: string
+  readonly #agent: Agent
+  readonly #headers: Readonly<Record<string, string>>
+
+  constructor(base: string, context = 'test', headers: Readonly<Record<string, string>> = {}, ca?: string) {
+    this.#base = base
+    this.#headers = headers
+    this.#agent = new Agent(ca === undefined ? {} : { connect: { ca } })
+    this.context = context
+    this.state = new Observable<SessionState>({ context, phase: 'ready', since: 0 })
+  }
+
+  become(phase: SessionPhase): void {
+    this.state.set({ context: this.context, phase, since: 1 })
+    if (phase === 'ready') this.wake()
+  }
+
+  namedNamespaces(): readonly string[] {
+    return this.namespaces.get()
+  }
+
+  onNamedNamespaces(listener: (added: readonly string[]) => void): () => void {
+    return this.namespaces.subscribe(listener)
+  }
+
+  wake(): void {
+    this.wakeups.set(this.wakeups.get() + 1)
+  }
+
+  suspect(): void {
+    this.suspicions++
+  }
+
+  figures(): never {
+    throw new Error('a plain session has no figures')
+  }
+
+  close(): void {
+    void this.#agent.destroy()
+  }
+
+  async request(request: ApiRequest): Promise<ApiResponse> {
+    const query = Object.entries(request.query ?? {}).filter(([, value]) => value !== undefined)
+    const search = new URLSearchParams(query.map(([key, value]): [string, string] => [key, String(value)]))
+    const { statusCode, headers, body } = await send(`${this.#base}${request.path}?${search}`, {
+      dispatcher: this.#agent,
+      method: request.method,
+      headers: { ...this.#headers, accept: request.accept ?? 'application/json' },
+      ...(request.body === undefined ? {} : { body: request.body }),
+      ...(request.signal === undefined ? {} : { signal: request.signal }),
+      headersTimeout: 30_000,
+      bodyTimeout: request.idleTimeout === null ? 0 : (request.idleTimeout ?? 30_000),
+    }).catch(cause => {
+      const isAborted = request.signal?.aborted === true
+      throw new AppError({ kind: isAborted ? 'cancelled' : 'unreachable', message: String(cause) }, { cause })
+    })
+    if (statusCode >= 300) throw answerError(statusCode, await body.text(), headers['retry-after'])
+    return {
+      status: statusCode,
+      headers: {},
+      warnings: [],
+      body,
+      text: () => body.text(),
+      json: () => body.json(),
+      dispose: () => body.destroy(),
+    }
+  }
+}
+
+const kinds: ReadonlyMap<number, AppErrorKind> = new Map([
+  [400, 'invalid'],
+  [401, 'loginNeeded'],
+  [403, 'denied'],
+  [404, 'gone'],
+  [405, 'invalid'],
+  [410, 'gone'],
+  [422, 'invalid'],
+  [429, 'throttled'],
+])
+
+function answerError(status: number, text: string, retryAfter: unknown): AppError {
+  return new AppError({
+    kind: kinds.get(status) ?? 'serverFault',
+    message: text.slice(0, 200),
+    status,
+    ...(typeof retryAfter === 'string' ? { retryAfterSeconds: Number(retryAfter) } : {}),
+  })
+}
+
+/** An API client with a fixed discovery. */
+export class PlainApi<S extends ClusterSession = PlainSession> implements ApiClient {
+  readonly session: S
+  readonly discovery: Observable<Discovery>
+  allowed: readonly string[] = []
+
+  constructor(session: S, resources: readonly ResourceInfo[] = [pods]) {
+    this.session = session
+    this.discovery = new Observable<Discovery>({ resources, failures: [], readAt: 1 })
+  }
+
+  get context(): string {
+    return this.session.context
+  }
+
+  find(resource: Resource): ResourceInfo | null {
+    return this.discovery.get().resources.find(info => resourceKey(info) === resourceKey(resource)) ?? null
+  }
+
+  allowedNamespaces(): Promise<readonly string[]> {
+    return Promise.resolve(this.allowed)
+  }
+
+  findKind = (): never => unused()
+  get = (): never => unused()
+  list = (): never => unused()
+  schema = (): never => unused()
+  refreshDiscovery = (): never => unused()
+
+  close(): void {
+    this.session.close()
+  }
+}
+
+function unused(): never {
+  throw new Error('watches do not ask for this')
+}
