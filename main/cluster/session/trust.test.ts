@@ -43,7 +43,7 @@ async function firstState(server: TestServer, more: object, prelude = ''): Promi
   const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `
     import { contextTo, openTo, stateWhen } from ${module('../../../test/support/session/open.ts')}
-    import { createSettings } from ${module('../../platform/settings/index.ts')}
+    import { createSettings } from ${module('../../platform/settings/store.ts')}
     import { systemClock } from ${module('../../../shared/async/index.ts')}
     ${prelude}
     const settings = createSettings(process.argv[1], { clock: systemClock })
