@@ -42,7 +42,7 @@ func program(args ...string) *exec.Cmd {
 	return command
 }
 
-// running is a cluster in a process of its own.
+// clusterProcess is a cluster running in a child process.
 type running struct {
 	readyLine
 	t       *testing.T
@@ -82,7 +82,7 @@ func startUp(t *testing.T, dir string, args ...string) *running {
 	return r
 }
 
-// wait waits for its end and checks that nothing is left.
+// wait waits for the process to exit and checks that it left no processes or listeners.
 func (r *running) wait() {
 	r.t.Helper()
 	began := time.Now()

@@ -9,13 +9,11 @@ import (
 	"time"
 )
 
-// withLifetime ends the context when the starter is gone: when standard input
-// closes, or when the process with the given id does. A test that crashed then
-// leaves no cluster behind.
+// withLifetime cancels the context when standard input closes or the parent process exits, so
+// that a crashed test leaves no cluster behind.
 //
-// A line "keep" or "discard" on standard input decides anew what happens to
-// the state at the end: a test restarts a server by keeping what it has, and
-// does not want to leave it behind if it crashes later.
+// A "keep" or "discard" line on standard input sets whether the state survives the exit. A
+// test can then keep the state for a restart without leaking it after a later crash.
 func withLifetime(ctx context.Context, untilInputCloses bool, parent int, keep *atomic.Bool) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	if untilInputCloses {
@@ -39,7 +37,7 @@ func withLifetime(ctx context.Context, untilInputCloses bool, parent int, keep *
 	return ctx, cancel
 }
 
-// followInput returns when the input closes, in whatever way.
+// readCommands returns when the input closes or fails.
 func followInput(input io.Reader, keep *atomic.Bool) {
 	lines := bufio.NewScanner(input)
 	for lines.Scan() {

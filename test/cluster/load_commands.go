@@ -91,8 +91,8 @@ func churnObjects(ctx context.Context, args []string) error {
 	return json.NewEncoder(os.Stdout).Encode(counts)
 }
 
-// etcdKey reads and writes keys, for objects that the API would refuse: the
-// server stores JSON too, if that is what it finds.
+// etcdKey reads and writes etcd directly, to store objects that the API would reject. The API
+// server can read JSON values.
 func etcdKey(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("etcd", flag.ContinueOnError)
 	dir := flags.String("dir", "", "state folder of the cluster")
@@ -133,7 +133,7 @@ func etcdClient(dir string) (*clientv3.Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("no running cluster in %q: %w", dir, err)
 	}
-	// gRPC reports the end of every connection as if it were a fault.
+	// gRPC logs every closed connection as an error.
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	return clientv3.New(clientv3.Config{Endpoints: []string{string(endpoint)}, DialTimeout: 5 * time.Second})
 }

@@ -11,22 +11,20 @@ import (
 
 const logFile = "cluster.log"
 
-// people is the standard error that people see. It outlives captureLog.
+// console is the original standard error, even after captureLog.
 var people = os.Stderr
 
-// complain tells people.
 func complain(format string, args ...any) {
 	fmt.Fprintf(people, format+"\n", args...)
 }
 
-// note writes to standard error, which is the log file once captureLog ran.
+// logf writes to standard error, which captureLog redirects to the log file.
 func note(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05.000")+" "+format+"\n", args...)
 }
 
-// captureLog sends this process's standard error to a file in dir: the
-// components write thousands of lines, some from places that have no logger.
-// People keep the old one.
+// captureLog redirects standard error to a file in dir. The components write thousands of
+// lines, some without using a logger.
 func captureLog(dir string) (path string, err error) {
 	path = filepath.Join(dir, logFile)
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o600)

@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// processLives says whether there is such a process, be it somebody else's.
+// processExists also returns true for another user's process.
 func processLives(id int) bool {
 	err := syscall.Kill(id, 0)
 	return err == nil || errors.Is(err, syscall.EPERM)

@@ -46,7 +46,7 @@ func parseProxy(args []string) (proxyOptions, error) {
 	return o, err
 }
 
-// faultProxy runs a proxy until a signal, or until its starter is gone.
+// faultProxy runs a proxy until it receives a signal or its parent exits.
 func faultProxy(ctx context.Context, args []string) error {
 	start := time.Now()
 	options, err := parseProxy(args)
@@ -104,8 +104,8 @@ func faultProxy(ctx context.Context, args []string) error {
 	}
 }
 
-// proxyAuthority is the cluster's own, so that a client trusts both alike, or
-// one in the proxy's folder for a cluster whose keys are not at hand.
+// openProxyCA reuses the cluster's CA so that clients trust both. If its key is unavailable,
+// it creates a CA in the proxy's folder.
 func proxyAuthority(options proxyOptions) (*pki.Authority, error) {
 	dir := filepath.Join(filepath.Dir(options.target), "pki")
 	if _, err := os.Stat(filepath.Join(dir, "ca.key")); err != nil {
@@ -114,8 +114,8 @@ func proxyAuthority(options proxyOptions) (*pki.Authority, error) {
 	return pki.Open(dir)
 }
 
-// openFolder makes the folder if it is absent; discard then removes it, and
-// otherwise what the proxy wrote.
+// openFolder creates the folder if needed. discard removes a new folder, or only the proxy's
+// files from an existing one.
 func openFolder(dir string) (discard func(), err error) {
 	if _, err := os.Stat(dir); err == nil {
 		return func() {

@@ -9,22 +9,21 @@ import (
 	"path/filepath"
 )
 
-// stateFile marks a folder as ours, and keeps what a cluster that starts again
-// must have again.
+// stateFile identifies a cluster's folder and stores the settings needed for a restart.
 const stateFile = "cluster.json"
 
-// state is what a kept cluster keeps beside its keys and data: clients have
-// the server's address, and stored webhook configurations that of the webhook.
+// state holds the ports that must survive a restart, because clients and webhook
+// configurations refer to them.
 type state struct {
-	// Made says that there was no such folder before: then it goes at the end.
+	// Created is true if the cluster created the folder, and so should remove it.
 	Made               bool `json:"made"`
 	Port               int  `json:"port"`
 	WebhookPort        int  `json:"webhookPort"`
 	WebhookServicePort int  `json:"webhookServicePort"`
 }
 
-// openState prepares the folder. Without keep it is emptied first, but only if
-// a cluster made it: a mistyped path must not cost somebody's files.
+// openState prepares the folder and empties it unless keep is set. It rejects a non-empty
+// folder without a state file, so that a mistyped path deletes nothing.
 func openState(dir string, keep bool) (state, error) {
 	_, err := os.Stat(dir)
 	made := errors.Is(err, fs.ErrNotExist)
@@ -55,7 +54,7 @@ func openState(dir string, keep bool) (state, error) {
 	return kept, nil
 }
 
-// discard removes what the cluster wrote, and the folder if it made it.
+// discard removes the cluster's files, and the folder if the cluster created it.
 func (s state) discard(dir string) error {
 	if s.Made {
 		return os.RemoveAll(dir)

@@ -95,14 +95,14 @@ func up(ctx context.Context, args []string) error {
 	keep.Store(options.keep)
 	ctx, cancel := withLifetime(ctx, options.untilClosed, options.parent, &keep)
 	defer cancel()
-	// Written now, so that a folder left by a failure is known as ours.
+	// Write the state file first, so that a folder left by a failure can be reused.
 	if err := kept.write(options.dir); err != nil {
 		return err
 	}
 	err = runCluster(ctx, options, served, kept, log, start)
 	klog.Flush()
 	if err != nil && ctx.Err() == nil {
-		// The log stays: it is what explains the failure.
+		// Keep the folder, because its log explains the failure.
 		return fmt.Errorf("%w\nthe components' log is %s", err, log)
 	}
 	if keep.Load() {
@@ -111,8 +111,8 @@ func up(ctx context.Context, args []string) error {
 	return kept.discard(options.dir)
 }
 
-// runCluster starts everything, says that it is ready, and runs until the
-// context ends or a component fails.
+// runCluster starts all components, prints the ready line, and runs until the context ends or
+// a component fails.
 func runCluster(ctx context.Context, options upOptions, served profile.Profile, kept state, log string, start time.Time) (err error) {
 	authority, err := pki.Open(filepath.Join(options.dir, "pki"))
 	if err != nil {
@@ -121,12 +121,12 @@ func runCluster(ctx context.Context, options upOptions, served profile.Profile, 
 	if options.port == 0 {
 		options.port = kept.Port
 	}
-	// A predecessor on a kept folder may still be closing its port.
+	// After a restart, the previous process may still hold the port.
 	listener, err := ports.ListenLasting("127.0.0.1", options.port, 10*time.Second)
 	if err != nil {
 		return fmt.Errorf("kube-apiserver: %w", err)
 	}
-	// Before the components open connections that could be given its ports.
+	// Start the webhook server first, so that outgoing connections cannot take its ports.
 	hooks, err := webhook.Start(authority, kept.WebhookPort, kept.WebhookServicePort)
 	if err != nil {
 		listener.Close()

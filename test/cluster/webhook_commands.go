@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// webhookAlone runs the webhook server without a cluster, with a CA of its own.
+// standaloneWebhook runs the webhook server without a cluster, using its own CA.
 func webhookAlone(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("webhook", flag.ContinueOnError)
 	dir := flags.String("dir", "webhook-state", "folder for the CA")
@@ -39,7 +39,7 @@ func webhookAlone(ctx context.Context, args []string) error {
 	return nil
 }
 
-// webhookService makes a Service that leads to the webhook server.
+// webhookService creates a Service for the webhook server.
 func webhookService(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("webhook-service", flag.ContinueOnError)
 	kubeconfig := flags.String("kubeconfig", "", "kubeconfig of the cluster")

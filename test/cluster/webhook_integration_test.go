@@ -12,8 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// checkServiceWebhook makes a Service that leads to the webhook server, and a
-// webhook that refuses through it.
+// checkServiceWebhook checks that a webhook called through a Service can deny a request.
 func checkServiceWebhook(t *testing.T, r *running) {
 	if r.WebhookServiceIP == "" {
 		t.Skip("this machine has loopback only")

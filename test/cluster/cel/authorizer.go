@@ -6,7 +6,7 @@ import (
 	"k8s.io/apiserver/pkg/authorization/authorizer"
 )
 
-// rule is one thing that is allowed; an empty field allows only the empty value.
+// rule describes one allowed request. An empty field matches only the empty value.
 type rule struct {
 	Verb        string `json:"verb"`
 	Path        string `json:"path"`
@@ -17,7 +17,7 @@ type rule struct {
 	Name        string `json:"name"`
 }
 
-// rules is an authorizer of exactly these.
+// rules is an authorizer that allows exactly the listed requests.
 type rules []rule
 
 func (all rules) Authorize(_ context.Context, asked authorizer.Attributes) (authorizer.Decision, string, error) {

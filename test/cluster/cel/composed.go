@@ -9,13 +9,12 @@ import (
 	"k8s.io/apiserver/pkg/cel/environment"
 )
 
-// variable is one of a policy's variables.
 type variable struct {
 	Name       string `json:"name"`
 	Expression string `json:"expression"`
 }
 
-// namedType is the accessor of a variable.
+// namedType is the expression accessor for a policy variable.
 type namedType struct {
 	anyType
 	name string
@@ -23,8 +22,8 @@ type namedType struct {
 
 func (n namedType) GetName() string { return n.name }
 
-// compilerFor compiles an expression beside a policy's variables. The second
-// result completes an activation with them, and tells afterwards what they cost.
+// newCompiler returns a compiler that knows the policy's variables. The second result binds
+// the variables in an activation and returns a function that reports their cost.
 func compilerFor(asked question, base *environment.EnvSet, mode environment.Type) (plugincel.Compiler, func(map[string]any) func() uint64, error) {
 	if asked.Variables == nil {
 		return plugincel.NewCompiler(base), func(map[string]any) func() uint64 {

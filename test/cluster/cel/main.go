@@ -1,7 +1,6 @@
-// Command cel answers what the API server's own CEL environment makes of
-// expressions: the oracle that the project's environment is held against.
-//
-// It reads one JSON question a line and writes one JSON answer a line.
+// Command cel evaluates expressions in the API server's CEL environment, as the reference for
+// differential tests. It reads one JSON request per line and writes one JSON response per
+// line.
 package main
 
 import (
@@ -21,14 +20,13 @@ import (
 	"k8s.io/apiserver/pkg/cel/library"
 )
 
-// question is an expression as a policy would have it, and the values of its
-// variables. Values are JSON; whole numbers become int, others double.
+// request holds a policy expression and the values of its variables. JSON integers become int,
+// and other numbers become double.
 type question struct {
 	Expr string `json:"expr"`
 	// Version is the server's compatibility version, e.g. "1.36".
 	Version string `json:"version"`
-	// New asks as for an expression that is being written: what is newer than
-	// Version is unknown.
+	// New compiles the expression as a new one, without the libraries added after Version.
 	New bool `json:"new"`
 	// Patch declares the types of mutating policies.
 	Patch           bool            `json:"patch"`
@@ -39,18 +37,16 @@ type question struct {
 	NamespaceObject json.RawMessage `json:"namespaceObject"`
 	// Allow lists what the authorizer allows.
 	Allow []rule `json:"allow"`
-	// Variables are those of a policy, in their order.
+	// Variables are the policy's variables, in order.
 	Variables []variable `json:"variables"`
-	// Schema is that of a custom resource; Object is then its self, OldObject its
-	// oldSelf.
+	// Schema is a custom resource schema. If it is set, Object is self and OldObject is oldSelf.
 	Schema json.RawMessage `json:"schema"`
-	// Root tells that the schema is that of a whole resource.
+	// Root is true if Schema describes a whole resource.
 	Root bool `json:"root"`
 }
 
-// answer is what became of a question.
 type answer struct {
-	// Issues is the compiler's text; empty where the expression compiles.
+	// Issues holds the compiler's errors, if any.
 	Issues string `json:"issues,omitempty"`
 	Type   string `json:"type,omitempty"`
 	Value  any    `json:"value,omitempty"`
@@ -80,13 +76,13 @@ func main() {
 	out.Flush()
 }
 
-// anyType is the accessor of an expression whose type nobody restricts.
+// anyType is the accessor for an expression that may return any type.
 type anyType struct{ expression string }
 
 func (a anyType) GetExpression() string    { return a.expression }
 func (a anyType) ReturnTypes() []*cel.Type { return []*cel.Type{cel.AnyType} }
 
-// compilers are kept by version: making one takes longer than all it is asked.
+// compilers caches compilers by version, because creating one is slow.
 var compilers = map[string]plugincel.Compiler{}
 
 func compilerOf(wanted string) plugincel.Compiler {
@@ -99,8 +95,8 @@ func compilerOf(wanted string) plugincel.Compiler {
 	return compiler
 }
 
-// answerTo never panics: some expressions make the compiler itself panic, which
-// is an answer too.
+// evaluate recovers from compiler panics, which some expressions cause, and reports them as
+// issues.
 func answerTo(asked question) (answered answer) {
 	defer func() {
 		if fault := recover(); fault != nil {

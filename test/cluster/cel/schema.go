@@ -17,8 +17,8 @@ import (
 	"k8s.io/apiserver/pkg/cel/environment"
 )
 
-// answerUnderSchema evaluates a rule of a custom resource: `self` and `oldSelf`
-// are of the types that a schema gives them.
+// evaluateWithSchema evaluates a CRD validation rule. The schema determines the types of
+// `self` and `oldSelf`.
 func answerUnderSchema(asked question, base *environment.EnvSet, mode environment.Type) answer {
 	schema, err := structuralOf(asked.Schema)
 	if err != nil {

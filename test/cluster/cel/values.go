@@ -24,7 +24,7 @@ func fromJSON(raw json.RawMessage) (any, error) {
 	return value, err
 }
 
-// shown is a value in a form that keeps types apart, e.g. {"int":"1"}.
+// encodeValue returns a JSON form that preserves the CEL type, e.g. {"int":"1"}.
 func shown(value ref.Val) any {
 	switch v := value.(type) {
 	case types.Bool:
@@ -65,7 +65,7 @@ func shown(value ref.Val) any {
 	}
 }
 
-// entries are those of a map, sorted by their keys: a map has no order.
+// entries returns a map's entries, sorted by key for stable output.
 func entries(mapper traits.Mapper) []any {
 	type entry struct {
 		order string

@@ -18,7 +18,7 @@ import (
 	apiserveroptions "k8s.io/kubernetes/cmd/kube-apiserver/app/options"
 )
 
-// AuditLogFile is the file of the state folder that holds the audit log.
+// AuditLogFile is the name of the audit log in the state folder.
 const AuditLogFile = "audit.log"
 
 const auditPolicy = `apiVersion: audit.k8s.io/v1
@@ -35,8 +35,7 @@ func (c *ControlPlane) apiServerFlags(etcdURL string, port int) []string {
 		fmt.Sprintf("--secure-port=%d", port),
 		"--endpoint-reconciler-type=none", // Endpoints must not hold a loopback address
 		"--service-cluster-ip-range=10.96.0.0/16",
-		// Nothing routes cluster addresses here: call the endpoints of
-		// webhook services and aggregated APIs themselves.
+		// Cluster IPs are not routed here, so call webhooks and aggregated APIs at their endpoints.
 		"--enable-aggregator-routing=true",
 		"--allow-privileged=true",
 		"--authorization-mode=Node,RBAC",
@@ -54,7 +53,7 @@ func (c *ControlPlane) apiServerFlags(etcdURL string, port int) []string {
 		"--requestheader-extra-headers-prefix=X-Remote-Extra-",
 		"--proxy-client-cert-file=" + p("front-proxy.crt"), "--proxy-client-key-file=" + p("front-proxy.key"),
 		"--max-requests-inflight=2000", "--max-mutating-requests-inflight=1000",
-		// A stopping server waits this long for open watches: tests want none of it.
+		// Do not wait for open watches on shutdown.
 		"--shutdown-watch-termination-grace-period=0s",
 		"--v=0",
 	}
@@ -68,8 +67,7 @@ func (c *ControlPlane) apiServerFlags(etcdURL string, port int) []string {
 	return profile.MergeFlags(flags, c.options.APIServerFlags)
 }
 
-// startAPIServer serves on the listener, which is open already so that nobody
-// else can take its port.
+// startAPIServer uses an already open listener, so that no other process can take the port.
 func (c *ControlPlane) startAPIServer(etcdURL string, listener net.Listener) error {
 	if c.options.Audit {
 		if err := os.WriteFile(filepath.Join(c.options.Dir, "audit-policy.yaml"), []byte(auditPolicy), 0o600); err != nil {
@@ -81,7 +79,7 @@ func (c *ControlPlane) startAPIServer(etcdURL string, listener net.Listener) err
 		return err
 	}
 	options.SecureServing.Listener = listener
-	// The gates live in one registry for the whole process: set them here, once.
+	// Feature gates are global to the process, so set them only once.
 	if err := options.GenericServerRunOptions.ComponentGlobalsRegistry.Set(); err != nil {
 		return err
 	}

@@ -9,8 +9,8 @@ import (
 	scheduleroptions "k8s.io/kubernetes/cmd/kube-scheduler/app/options"
 )
 
-// One instance of each: no election, no port. The stock rate of requests is
-// far below what one process can take and would make tests wait.
+// Each component runs once, so it needs no leader election or port. The default rate limit
+// would slow tests down.
 var clientFlags = []string{"--leader-elect=false", "--secure-port=0", "--kube-api-qps=500", "--kube-api-burst=1000"}
 
 func (c *ControlPlane) startControllerManager() error {

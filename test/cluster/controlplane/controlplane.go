@@ -19,8 +19,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// Options of one control plane. There can be one in a process, because
-// Kubernetes keeps its feature gates in a global registry.
+// Options configure a control plane. A process can run only one, because Kubernetes keeps its
+// feature gates in a global registry.
 type Options struct {
 	Dir            string
 	Profile        profile.Profile
@@ -30,13 +30,12 @@ type Options struct {
 	Log func(format string, args ...any)
 }
 
-// ControlPlane is a running one.
 type ControlPlane struct {
 	Authority  *pki.Authority
 	Server     string
 	Kubeconfig string
 	Client     kubernetes.Interface
-	// Failed receives the error of a component that ended by itself.
+	// Failed receives the error of a component that exited unexpectedly.
 	Failed chan error
 
 	options Options
@@ -91,12 +90,12 @@ func (c *ControlPlane) newClient() (kubernetes.Interface, error) {
 		return nil, err
 	}
 	config.QPS, config.Burst = -1, -1
-	// Warnings of the API server are for its clients' users, not for a log.
+	// Keep API server warnings out of the log.
 	config.WarningHandler = rest.NoWarnings{}
 	return kubernetes.NewForConfig(config)
 }
 
-// Stop ends the components, the last started first.
+// Stop stops the components in reverse start order.
 func (c *ControlPlane) Stop() {
 	for len(c.stops) > 0 {
 		last := len(c.stops) - 1
@@ -105,7 +104,7 @@ func (c *ControlPlane) Stop() {
 	}
 }
 
-// run runs a component until Stop; an early end is reported on Failed.
+// run runs a component until Stop is called. An early exit is reported on Failed.
 func (c *ControlPlane) run(name string, component func(context.Context) error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
@@ -140,8 +139,8 @@ func (c *ControlPlane) waitForAPIServer(ctx context.Context) error {
 	})
 }
 
-// WaitUsable waits until a pod could be created and run: as many nodes have
-// no taints left, and the namespace "default" has its service account.
+// WaitUsable waits until a Pod can run: the given number of nodes are untainted, and the
+// default ServiceAccount exists.
 func (c *ControlPlane) WaitUsable(ctx context.Context, nodes int) error {
 	return c.poll(ctx, "nodes and the default service account did not get ready", func() error {
 		list, err := c.Client.CoreV1().Nodes().List(ctx, metav1.ListOptions{})
@@ -162,8 +161,7 @@ func (c *ControlPlane) WaitUsable(ctx context.Context, nodes int) error {
 	})
 }
 
-// A start takes three seconds on two idle cores; a busy machine may need many
-// times that, and one that takes longer is broken.
+// Startup takes three seconds on two idle cores, and much longer on a busy machine.
 const patience = 120 * time.Second
 
 func (c *ControlPlane) poll(ctx context.Context, complaint string, check func() error) error {

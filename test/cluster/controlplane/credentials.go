@@ -11,7 +11,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// AdminToken is the bearer token of a user with all rights.
+// AdminToken is the bearer token of a cluster administrator.
 const AdminToken = "admin-token"
 
 const (
@@ -20,21 +20,21 @@ const (
 	contextName = "test-cluster"
 )
 
-// TokenUser is a user known by a bearer token.
+// TokenUser is a user who authenticates with a bearer token.
 type TokenUser struct {
-	// File is the name of the user's kubeconfig without its ending.
+	// File is the name of the user's kubeconfig, without the extension.
 	File, Token, Name, Group string
 }
 
-// TokenUsers are all of them. Only the first has rights: tests bind roles to
-// the others.
+// TokenUsers lists the token users. Only the first has permissions; tests bind roles to the
+// others.
 var TokenUsers = []TokenUser{
 	{"token", AdminToken, "token-admin", "system:masters"},
 	{"viewer", "viewer-token", "viewer", "viewers"},
 	{"team", "team-token", "team", "team"},
 }
 
-// issueCredentials writes all pairs and tokens that the components read.
+// issueCredentials writes the key pairs and tokens that the components need.
 func issueCredentials(authority *pki.Authority) error {
 	for _, id := range [][]string{
 		{"apiserver", "kube-apiserver"},
@@ -57,8 +57,8 @@ func issueCredentials(authority *pki.Authority) error {
 	return os.WriteFile(authority.Path(tokenFile), []byte(lines.String()), 0o600)
 }
 
-// writeKubeconfigs writes those of people into the state folder and those of
-// the components beside their keys.
+// writeKubeconfigs writes user kubeconfigs to the state folder, and component kubeconfigs next
+// to their keys.
 func (c *ControlPlane) writeKubeconfigs() error {
 	for file, pair := range map[string]string{
 		filepath.Join(c.options.Dir, "admin.kubeconfig"):  adminName,
@@ -95,8 +95,8 @@ func certificateUser(authority *pki.Authority, pair string) (*clientcmdapi.AuthI
 	return &clientcmdapi.AuthInfo{ClientCertificateData: certificate, ClientKeyData: key}, nil
 }
 
-// WriteKubeconfig writes a file with one context; it holds the authority's
-// certificate itself, so it can be moved.
+// WriteKubeconfig writes a kubeconfig with one context. The CA certificate is embedded, so the
+// file can be moved.
 func WriteKubeconfig(file, server, caFile, userName string, user *clientcmdapi.AuthInfo) error {
 	ca, err := os.ReadFile(caFile)
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"go.etcd.io/etcd/server/v3/embed"
 )
 
-// EtcdURLFile is the file of the state folder that holds etcd's address, for
-// commands that write to etcd directly.
+// EtcdURLFile is the file in the state folder with etcd's URL, for commands that write to etcd
+// directly.
 const EtcdURLFile = "etcd.url"
 
 func (c *ControlPlane) startEtcd() (string, error) {
@@ -38,7 +38,7 @@ func (c *ControlPlane) startEtcd() (string, error) {
 	config.UnsafeNoFsync = true
 	// The only member elects itself within a few ticks. Faster ticks would use CPU time in every idle cluster.
 	config.TickMs, config.ElectionMs = 50, 250
-	// Seeding 50,000 pods in profile tests passes the default of 2 GiB.
+	// Seeding 50,000 Pods exceeds the default quota of 2 GiB.
 	config.QuotaBackendBytes = 8 << 30
 	config.LogLevel = "error"
 	server, err := embed.StartEtcd(config)

@@ -10,8 +10,7 @@ import (
 	"k8s.io/component-base/featuregate"
 )
 
-// flipped are feature gates of which one is the other way round, whatever else
-// it depends on.
+// invertedGate inverts one feature gate, ignoring dependencies between gates.
 type flipped struct {
 	featuregate.FeatureGate
 	name featuregate.Feature
@@ -21,8 +20,8 @@ func (gates flipped) Enabled(name featuregate.Feature) bool {
 	return gates.FeatureGate.Enabled(name) != (name == gates.name)
 }
 
-// gatedDefaults finds the defaults that a feature gate adds, changes or takes
-// away when it is set the other way, with the names of the gates.
+// gatedDefaults finds the defaults that change when a feature gate is inverted, and the names
+// of those gates.
 func gatedDefaults(scheme *runtime.Scheme, roots []reflect.Type, base map[reflect.Type]probed) map[reflect.Type]map[string]string {
 	gates := utilfeature.DefaultFeatureGate
 	defer func() { utilfeature.DefaultFeatureGate = gates }()

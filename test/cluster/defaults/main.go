@@ -1,11 +1,10 @@
-// Command defaults tells what the API server's decoding makes of objects of
-// built-in kinds.
+// Command defaults shows how the API server decodes and defaults built-in kinds.
 //
-//	defaults types     prints the Go types behind the kinds and their static
-//	                   defaults: what shared/apiserver/defaults is made of
-//	defaults           reads one JSON question a line and writes one JSON answer
-//	                   a line: the oracle that shared/apiserver/defaults is held
-//	                   against
+// `defaults types` prints the Go types and their static defaults, which
+// shared/apiserver/defaults reads.
+//
+// Without arguments, it is the reference for differential tests. It reads one JSON request per
+// line and writes one JSON response per line.
 package main
 
 import (

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 )
 
-// question is an object, and optionally the version and kind to convert it to.
+// request holds an object, and optionally the version and kind to convert it to.
 type question struct {
 	APIVersion string          `json:"apiVersion"`
 	Kind       string          `json:"kind"`
@@ -22,7 +22,7 @@ type target struct {
 	Kind       string `json:"kind"`
 }
 
-// answer is the object that admission sees, or why it is refused.
+// response holds the object that admission sees, or the decoding error.
 type answer struct {
 	Object json.RawMessage `json:"object,omitempty"`
 	Error  string          `json:"error,omitempty"`
@@ -45,8 +45,8 @@ func (o oracle) answer(asked question) answer {
 	return answer{Object: bytes.TrimSpace(encoded)}
 }
 
-// throughTheServer decodes with defaults into the internal version, as the
-// handler of a request does, and converts back, as admission does.
+// roundTrip decodes and defaults an object into the internal version, as a request handler
+// does, then converts it back, as admission does.
 func (o oracle) throughTheServer(asked question) ([]byte, error) {
 	version, err := schema.ParseGroupVersion(asked.APIVersion)
 	if err != nil {

@@ -8,14 +8,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// place is where a struct stands in an object of a kind.
+// fieldPath locates a struct within a kind.
 type place struct {
 	root  reflect.Type
 	steps []field
 }
 
-// placesOf are the places of all structs in a kind. A struct within itself is
-// looked at once.
+// findStructPaths returns the paths of all structs in a kind. A recursive struct is visited
+// once.
 func placesOf(root reflect.Type) map[reflect.Type][]place {
 	all := map[reflect.Type][]place{}
 	var visit func(goType reflect.Type, steps []field, above map[reflect.Type]bool)
@@ -39,8 +39,8 @@ func placesOf(root reflect.Type) map[reflect.Type][]place {
 	return all
 }
 
-// defaultsAt are the fields of the struct at a place that the scheme fills in
-// when nothing but the way to it is there, as JSON.
+// defaultsAt returns, as JSON, the fields that the scheme defaults at a path of an otherwise
+// empty object.
 func defaultsAt(scheme *runtime.Scheme, at place) map[string]string {
 	object := reflect.New(at.root)
 	populate(object.Elem(), at.steps)
@@ -52,7 +52,7 @@ func defaultsAt(scheme *runtime.Scheme, at place) map[string]string {
 	}
 	for _, each := range fieldsOf(found.Type()) {
 		value := found.FieldByIndex(each.index)
-		// A struct that is always there has places of its own.
+		// Non-pointer structs are probed at their own paths.
 		if value.IsZero() || (value.Kind() == reflect.Struct && letters[value.Type()] == "") {
 			continue
 		}
@@ -65,8 +65,7 @@ func defaultsAt(scheme *runtime.Scheme, at place) map[string]string {
 	return filled
 }
 
-// populate makes the way of steps exist: pointers that are not nil, lists and
-// maps of one element.
+// populate creates the path, using non-nil pointers and single-element lists and maps.
 func populate(value reflect.Value, steps []field) {
 	switch value.Kind() {
 	case reflect.Pointer:
@@ -87,7 +86,7 @@ func populate(value reflect.Value, steps []field) {
 	}
 }
 
-// follow goes the way of steps; false where defaulting took it away.
+// resolve returns the value at a path, or false if defaulting removed it.
 func follow(value reflect.Value, steps []field) (reflect.Value, bool) {
 	switch value.Kind() {
 	case reflect.Pointer:
@@ -114,17 +113,17 @@ func follow(value reflect.Value, steps []field) (reflect.Value, bool) {
 	return value, false
 }
 
-// probed is what is known of the defaults of a struct's fields.
+// structDefaults classifies the defaults of a struct's fields.
 type probed struct {
-	// static are the same wherever the struct stands.
+	// static defaults are the same at every path.
 	static map[string]string
-	// varied depend on where it stands.
+	// varied defaults depend on the struct's path.
 	varied map[string]bool
-	// clocked are times, which are of the moment.
+	// timestamps default to the current time.
 	clocked map[string]bool
 }
 
-// probe finds the defaults of all structs of some kinds.
+// probe finds the defaults of all structs in the given kinds.
 func probe(scheme *runtime.Scheme, roots []reflect.Type) map[reflect.Type]probed {
 	counts := map[reflect.Type]int{}
 	values := map[reflect.Type]map[string]map[string]int{}

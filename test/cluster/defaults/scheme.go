@@ -13,7 +13,7 @@ import (
 	_ "k8s.io/kubernetes/pkg/controlplane"
 )
 
-// minor is that of the release whose kinds are told about.
+// minor is the Kubernetes minor version whose kinds are described.
 const minor = 36
 
 // builtIn is the scheme of everything the API server decodes into Go types.
@@ -23,8 +23,8 @@ func builtIn() *runtime.Scheme {
 	return legacyscheme.Scheme
 }
 
-// servedKinds are the kinds that a server of this minor decodes requests into:
-// not lists, not options, not what has been removed.
+// servedKinds returns the kinds that this version decodes requests into, excluding lists,
+// options and removed kinds.
 func servedKinds(scheme *runtime.Scheme) []schema.GroupVersionKind {
 	var kinds []schema.GroupVersionKind
 	for kind, goType := range scheme.AllKnownTypes() {
@@ -38,7 +38,7 @@ func servedKinds(scheme *runtime.Scheme) []schema.GroupVersionKind {
 	return kinds
 }
 
-// isShared tells kinds of the machinery that are registered in every group.
+// isShared reports whether the type is an apimachinery kind, which every group registers.
 func isShared(goType reflect.Type) bool {
 	return strings.HasPrefix(goType.PkgPath(), "k8s.io/apimachinery/")
 }

@@ -17,7 +17,7 @@ import (
 	"k8s.io/kubernetes/pkg/apis/autoscaling"
 )
 
-// inAnnotations are types that stand as JSON in annotations of an autoscaler.
+// annotationTypes are stored as JSON in HorizontalPodAutoscaler annotations.
 var inAnnotations = []reflect.Type{
 	reflect.TypeFor[autoscalingv1.MetricSpec](),
 	reflect.TypeFor[autoscalingv1.MetricStatus](),
@@ -25,7 +25,7 @@ var inAnnotations = []reflect.Type{
 	reflect.TypeFor[autoscaling.HorizontalPodAutoscalerBehavior](),
 }
 
-// letters stand for types that decode themselves.
+// typeCodes abbreviates the types that have custom decoders.
 var letters = map[reflect.Type]string{
 	reflect.TypeFor[metav1.Time]():                                  "T",
 	reflect.TypeFor[metav1.MicroTime]():                             "M",
@@ -46,19 +46,19 @@ var (
 	decodesText = reflect.TypeFor[encoding.TextUnmarshaler]()
 )
 
-// field is a field of a struct as JSON has it.
+// field describes a struct field as it appears in JSON.
 type field struct {
 	name string
-	// within are the names of embedded structs that it is of, each with a dot.
+	// prefix lists the embedded structs that contain the field, each followed by a dot.
 	within string
-	// omit is "?" for omitempty, "~" for omitzero, "=" for what is always there.
+	// omit is "?" for omitempty, "~" for omitzero and "=" otherwise.
 	omit   string
 	goType reflect.Type
-	// index leads to it, through embedded structs.
+	// index is the argument for reflect's FieldByIndex.
 	index []int
 }
 
-// fieldsOf are the fields of a struct, those of embedded ones among them.
+// fieldsOf returns a struct's fields, including those of embedded structs.
 func fieldsOf(goType reflect.Type) []field {
 	var all []field
 	for i := range goType.NumField() {
@@ -89,7 +89,7 @@ func fieldsOf(goType reflect.Type) []field {
 	return all
 }
 
-// expression writes a type down; name tells what a struct is called.
+// formatType encodes a type as a string. The name function supplies the names of structs.
 func expression(goType reflect.Type, name func(reflect.Type) string) string {
 	if letter, ok := letters[goType]; ok {
 		return letter
@@ -127,8 +127,8 @@ func expression(goType reflect.Type, name func(reflect.Type) string) string {
 	panic(fmt.Sprintf("%s has no letter", goType))
 }
 
-// namedText is what a text of a type of its own is called in messages: without
-// its package where that is a version.
+// stringTypeSuffix returns the name of a named string type as messages show it. A package that
+// is an API version is omitted.
 func namedText(goType reflect.Type) string {
 	if goType.Name() == "string" {
 		return ""
@@ -139,7 +139,7 @@ func namedText(goType reflect.Type) string {
 	return ":" + goType.Name()
 }
 
-// structIn is the struct that a type leads to through pointers, lists and maps.
+// elementStruct unwraps pointers, lists and maps until it finds a struct.
 func structIn(goType reflect.Type) (reflect.Type, bool) {
 	if embedded := schemaIn(goType); embedded != nil {
 		return embedded, true
@@ -156,7 +156,8 @@ func structIn(goType reflect.Type) (reflect.Type, bool) {
 	return nil, false
 }
 
-// schemaIn tells that what reads a schema or something else leads to schemas.
+// wrappedSchema returns JSONSchemaProps for the JSONSchemaPropsOr* union types, and nil
+// otherwise.
 func schemaIn(goType reflect.Type) reflect.Type {
 	if letter := letters[goType]; letter == "A" || letter == "B" || letter == "C" {
 		return reflect.TypeFor[apiextensionsv1.JSONSchemaProps]()
@@ -164,7 +165,6 @@ func schemaIn(goType reflect.Type) reflect.Type {
 	return nil
 }
 
-// structsFrom are all structs that some types lead to.
 func structsFrom(roots []reflect.Type) []reflect.Type {
 	seen := map[reflect.Type]bool{}
 	var all []reflect.Type

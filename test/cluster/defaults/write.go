@@ -11,19 +11,19 @@ import (
 	"k8s.io/component-base/version"
 )
 
-// document is what shared/apiserver/defaults reads.
+// document is the generated file that shared/apiserver/defaults reads.
 type document struct {
-	// Version of Kubernetes that all is of.
+	// Version is the Kubernetes version.
 	Version string `json:"version"`
-	// Kinds of each version, with the name of their struct where it is another.
+	// Kinds lists the kinds of each API version, with the struct name if it differs.
 	Kinds map[string]string `json:"kinds"`
-	// Types are the fields of each struct: name, mark, type.
+	// Types lists the fields of each struct: name, omit marker and type.
 	Types map[string]string `json:"types"`
-	// Defaults of fields, wherever the struct stands.
+	// Defaults are the field defaults that do not depend on the struct's path.
 	Defaults map[string]map[string]json.RawMessage `json:"defaults"`
-	// Varied are fields whose default depends on where the struct stands.
+	// Varied lists fields whose default depends on the struct's path.
 	Varied map[string]string `json:"varied"`
-	// Clocked are fields whose default is the time.
+	// Timestamps lists fields that default to the current time.
 	Clocked map[string]string `json:"clocked"`
 	// Gated are fields whose default depends on a feature gate, with the gates.
 	Gated map[string]map[string]string `json:"gated"`
@@ -100,7 +100,7 @@ func structText(goType reflect.Type, name func(reflect.Type) string) string {
 	var all []string
 	for _, each := range fieldsOf(goType) {
 		text := expression(each.goType, name)
-		// The only group with lists of resources whose defaults leave them alone.
+		// node.k8s.io is the only group whose resource lists are not defaulted.
 		if text == "L" && strings.HasPrefix(goType.PkgPath(), "k8s.io/api/node/") {
 			text = "{Q"
 		}
@@ -109,8 +109,8 @@ func structText(goType reflect.Type, name func(reflect.Type) string) string {
 	return strings.Join(all, " ")
 }
 
-// namesOf gives structs that are the same in several versions one name: that
-// of the Go type, with its package where it would not be clear.
+// assignNames gives one name to structs that are identical across versions. It is the Go type
+// name, plus the package if that is ambiguous.
 func namesOf(all []reflect.Type, found map[reflect.Type]probed) map[reflect.Type]string {
 	class := map[reflect.Type]string{}
 	for _, goType := range all {

@@ -9,14 +9,13 @@ import (
 	"sync"
 )
 
-// malformedLine looks like the begin of an event, and is no JSON.
+// malformedLine starts like an event but is invalid JSON.
 const malformedLine = `{"type":"MODIFIED","object":{"kind": oops` + "\n"
 
-// errBroken ends a body with an abort in place of an orderly end.
+// errBroken aborts a body instead of ending it cleanly.
 var errBroken = errors.New("broken by a fault")
 
-// watchBody is the body of a watch: one event a line. It lets lines through
-// until a fault acts.
+// watchBody forwards a watch response, one event per line, until a fault triggers.
 type watchBody struct {
 	ctx      context.Context
 	upstream io.ReadCloser
@@ -60,7 +59,7 @@ func (b *watchBody) readLines() {
 	}
 }
 
-// interrupt gives an open watch a fault; false if it has another one to come.
+// interrupt queues a fault for an open watch. It returns false if one is already queued.
 func (b *watchBody) interrupt(f *Fault) bool {
 	select {
 	case b.faults <- f:
@@ -104,7 +103,7 @@ func (b *watchBody) next() {
 	}
 }
 
-// act does what the fault says; a truncation needs a line to cut.
+// inject applies the current fault. Only Truncate uses line.
 func (b *watchBody) act(line []byte) {
 	f := b.fault
 	b.fault = nil
@@ -134,10 +133,10 @@ func (b *watchBody) Close() error {
 	return b.upstream.Close()
 }
 
-// truncatedAfter is how much of a body other than a watch's is let through.
+// truncatedAfter is the number of bytes forwarded from a truncated non-watch response.
 const truncatedAfter = 512
 
-// faultyBody changes the body of a request that is no watch.
+// faultyBody corrupts the body of a non-watch response.
 func faultyBody(upstream io.ReadCloser, action Action) io.ReadCloser {
 	changed := io.Reader(upstream)
 	if action == Malformed {

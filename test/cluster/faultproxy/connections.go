@@ -5,9 +5,8 @@ import (
 	"sync"
 )
 
-// gate is the client's side of the network: it knows all connections, and can
-// cut them or go silent on them. It sits below TLS, so that a stall is what a
-// client sees of a dead link: not even a ping is answered.
+// connTracker tracks client connections so that they can be cut or stalled. It works below
+// TLS, so a stall looks like a dead link: even pings get no response.
 type gate struct {
 	mu    sync.Mutex
 	open  map[*gatedConn]struct{}
@@ -42,7 +41,7 @@ func (g *gate) resume() {
 	}
 }
 
-// cut closes all open connections and says how many there were.
+// cut closes all open connections and returns their number.
 func (g *gate) cut() int {
 	g.mu.Lock()
 	conns := make([]*gatedConn, 0, len(g.open))
@@ -68,7 +67,7 @@ func (g *gate) flow() <-chan struct{} {
 	return g.flowing
 }
 
-// gatedListener puts every connection behind the gate.
+// trackedListener registers every accepted connection with the tracker.
 type gatedListener struct {
 	net.Listener
 	gate *gate
@@ -128,7 +127,7 @@ func (c *gatedConn) Close() error {
 	return c.Conn.Close()
 }
 
-// reset closes with a TCP reset in place of an orderly end.
+// reset closes the connection with a TCP reset.
 func (c *gatedConn) reset() {
 	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		_ = tcp.SetLinger(0) // fails only on a closed connection

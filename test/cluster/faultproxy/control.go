@@ -7,27 +7,27 @@ import (
 	"strconv"
 )
 
-// Stats is what the proxy has seen.
+// Stats summarizes the proxy's traffic.
 type Stats struct {
 	Connections struct {
 		Open  int `json:"open"`
 		Total int `json:"total"`
 	} `json:"connections"`
-	// Requests counts them by path, without queries.
+	// Requests counts requests by path, ignoring the query.
 	Requests    map[string]int `json:"requests"`
 	OpenWatches int            `json:"openWatches"`
-	// Watches are the open ones, with their queries.
+	// Watches lists the URLs of open watches.
 	Watches []string `json:"watches"`
 	Faults  []Fault  `json:"faults"`
 }
 
-// Control is the handler by which tests command the proxy:
+// Control returns the handler that tests use to control the proxy:
 //
-//	POST   /faults        puts the Fault in the body in force; answers {"id": N}
-//	GET    /faults        those in force, with how often they acted
-//	DELETE /faults?id=N   ends one, or all without an id
-//	POST   /cut           cuts all open connections
-//	POST   /stall         goes silent on all connections; POST /resume goes on
+//	POST   /faults       adds the Fault in the body and returns {"id": N}
+//	GET    /faults       lists active faults and their hit counts
+//	DELETE /faults?id=N  removes one fault, or all without an id
+//	POST   /cut          closes all open connections
+//	POST   /stall        stalls all connections until POST /resume
 //	GET    /stats
 func (p *Proxy) Control() http.Handler {
 	mux := http.NewServeMux()

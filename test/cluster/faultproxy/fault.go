@@ -13,40 +13,40 @@ import (
 type Action string
 
 const (
-	// Cut closes the connection, and with HTTP/2 all that runs on it.
+	// Cut closes the connection, including all its HTTP/2 streams.
 	Cut Action = "cut"
-	// Reset closes it with a TCP reset.
+	// Reset closes the connection with a TCP reset.
 	Reset Action = "reset"
-	// Stall goes silent with the connection open, until resumed or cleared.
+	// Stall keeps the connection open but sends nothing until it is resumed or cleared.
 	Stall Action = "stall"
 	// Delay waits before the request is forwarded.
 	Delay Action = "delay"
-	// Status answers with an HTTP status and its Status object.
+	// Status responds with an HTTP error and its Status object.
 	Status Action = "status"
 	// GoneEvent ends a watch with the error event of an expired version (410).
 	GoneEvent Action = "gone-event"
 	// ErrorEvent ends a watch with an error event of another code.
 	ErrorEvent Action = "error-event"
-	// Truncate ends the body in mid-line, as if it were whole.
+	// Truncate ends the body cleanly in the middle of a line.
 	Truncate Action = "truncate"
-	// Malformed puts a line that is no JSON into the body, and goes on.
+	// Malformed inserts a line of invalid JSON and continues.
 	Malformed Action = "malformed"
 )
 
 var actions = []Action{Cut, Reset, Stall, Delay, Status, GoneEvent, ErrorEvent, Truncate, Malformed}
 
-// Match says which requests a fault meets.
+// Match selects the requests that a fault applies to.
 type Match struct {
-	// Path is a regular expression on the path and query; empty meets all.
+	// Path is a regular expression for the path and query. Empty matches all.
 	Path string `json:"path,omitempty"`
-	// Method is an HTTP method; empty meets all.
+	// Method is an HTTP method. Empty matches all.
 	Method string `json:"method,omitempty"`
-	// Watch meets watches only (true), all but watches (false), or both (absent).
+	// Watch matches only watches (true), only other requests (false), or both (nil).
 	Watch *bool `json:"watch,omitempty"`
 }
 
-// Fault is one rule. In a watch, all actions but delay and status act after
-// AfterEvents events; elsewhere they act before the answer, or in its body.
+// Fault is one rule. For a watch, actions other than Delay and Status trigger after
+// AfterEvents events. For other requests, they trigger before the response or in its body.
 type Fault struct {
 	ID     int    `json:"id"`
 	Match  Match  `json:"match"`
@@ -56,9 +56,9 @@ type Fault struct {
 	RetryAfterSeconds int `json:"retryAfterSeconds,omitempty"`
 	DelayMillis       int `json:"delayMillis,omitempty"`
 	AfterEvents       int `json:"afterEvents,omitempty"`
-	// Count is how many requests it meets; 0 is all until it is cleared.
+	// Count limits the number of affected requests. Zero means no limit.
 	Count int `json:"count,omitempty"`
-	// Open meets the watches that are open already, too.
+	// Open also applies the fault to watches that are already open.
 	Open bool `json:"open,omitempty"`
 	Hits int  `json:"hits"`
 
@@ -66,7 +66,7 @@ type Fault struct {
 	released chan struct{} // closed when it is cleared or resumed
 }
 
-// prepare checks a fault that came from outside.
+// prepare validates a decoded fault and sets its defaults.
 func (f *Fault) prepare() error {
 	if !slices.Contains(actions, f.Action) {
 		return fmt.Errorf("unknown action %q: use one of %v", f.Action, actions)
@@ -105,7 +105,7 @@ func (f *Fault) meets(r *http.Request) bool {
 
 func (f *Fault) isSpent() bool { return f.Count > 0 && f.Hits >= f.Count }
 
-// actsInBody is true for faults that let the request pass and change the answer.
+// affectsBody reports whether the fault forwards the request and alters the response.
 func (f *Fault) actsInBody(watch bool) bool {
 	switch f.Action {
 	case Delay, Status:
@@ -118,7 +118,7 @@ func (f *Fault) actsInBody(watch bool) bool {
 
 func (f *Fault) delay() time.Duration { return time.Duration(f.DelayMillis) * time.Millisecond }
 
-// isWatch knows both forms: the parameter and the old path.
+// isWatch recognizes both the query parameter and the deprecated /watch/ path.
 func isWatch(r *http.Request) bool {
 	value := r.URL.Query().Get("watch")
 	return value == "true" || value == "1" || strings.Contains(r.URL.Path, "/watch/")

@@ -1,6 +1,5 @@
-// Package faultproxy stands between a client and an API server and makes what
-// goes wrong in real networks: cut and silent connections, errors, expired
-// watches, broken bodies.
+// Package faultproxy injects network faults between a client and an API server: closed and
+// stalled connections, errors, expired watches and corrupt bodies.
 package faultproxy
 
 import (
@@ -18,7 +17,6 @@ import (
 	"time"
 )
 
-// Proxy is a running one.
 type Proxy struct {
 	rules   *rules
 	gate    *gate
@@ -33,15 +31,14 @@ type connKey struct{}
 
 type faultKey struct{}
 
-// New forwards to target, which is trusted by the transport's configuration.
-// Credentials are the client's own: its bearer token is passed on.
+// New returns a proxy to target, which it verifies with tlsConfig. The client's bearer token
+// is forwarded.
 func New(target *url.URL, trust *tls.Config) *Proxy {
 	p := &Proxy{rules: newRules(), gate: newGate(), requests: map[string]int{}}
 	silent := log.New(io.Discard, "", 0) // broken connections are its trade
 	p.forward = &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) },
-		// A watch has a connection of its own on this side: one that ends
-		// ends no other.
+		// Each watch gets its own upstream connection, so closing one does not affect the others.
 		Transport:      &http.Transport{TLSClientConfig: trust, MaxIdleConnsPerHost: 64, DisableCompression: true},
 		FlushInterval:  -1, // an event is sent on when it comes
 		ModifyResponse: p.changeResponse,
@@ -121,8 +118,8 @@ func (p *Proxy) pass(w http.ResponseWriter, r *http.Request, f *Fault) {
 	p.forward.ServeHTTP(w, r)
 }
 
-// changeResponse puts the fault into the body. Watches are wrapped even
-// without one: a later fault may meet them while they are open.
+// modifyResponse injects the fault into the body. Watches are always wrapped, because a fault
+// may be added while they are open.
 func (p *Proxy) changeResponse(response *http.Response) error {
 	request := response.Request
 	ctx := request.Context()
@@ -143,7 +140,7 @@ func (p *Proxy) changeResponse(response *http.Response) error {
 	return nil
 }
 
-// breakOff ends the connection that a request came on.
+// disconnect closes the request's connection.
 func breakOff(ctx context.Context, action Action) {
 	conn, _ := ctx.Value(connKey{}).(net.Conn)
 	if secure, ok := conn.(*tls.Conn); ok {

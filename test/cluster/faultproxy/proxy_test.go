@@ -29,8 +29,8 @@ type event struct {
 	}
 }
 
-// upstream stands for an API server: a list, and a watch of events that come
-// every few milliseconds.
+// upstream fakes an API server with a list, and a watch that sends an event every few
+// milliseconds.
 func upstream(t *testing.T) *httptest.Server {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -50,7 +50,7 @@ func upstream(t *testing.T) *httptest.Server {
 	return server
 }
 
-// bench is a proxy before the upstream, and a client of it.
+// fixture holds a proxy to the fake server, and a client.
 type bench struct {
 	t       *testing.T
 	proxy   *Proxy
@@ -124,8 +124,8 @@ func (b *bench) watch(path string) *stream {
 	return &stream{bufio.NewReader(answer.Body), answer.Body}
 }
 
-// read returns the events until one of another type than ADDED, a line that is
-// none, or the end; that line and how the stream ended.
+// read counts ADDED events. It stops at any other line or at the end, and returns that line
+// and the read error.
 func (s *stream) read() (count int, last string, err error) {
 	for {
 		line, err := s.lines.ReadString('\n')
@@ -239,7 +239,7 @@ func TestFaultsBeforeTheAnswer(t *testing.T) {
 			}
 		}
 		for _, action := range []string{"cut", "reset"} {
-			// A client tries a GET on a fresh connection again if a kept one breaks.
+			// The client would retry a GET if a reused connection broke.
 			b.client.CloseIdleConnections()
 			b.command("POST", "/faults", fmt.Sprintf(`{"action":%q}`, action))
 			if answer, err := b.get("/api/v1/pods"); err == nil {

@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// rules are the faults in force and the watches that are open.
+// rules holds the active faults and the open watches.
 type rules struct {
 	mu      sync.Mutex
 	lastID  int
@@ -15,7 +15,7 @@ type rules struct {
 
 func newRules() *rules { return &rules{watches: map[*watchBody]*http.Request{}} }
 
-// add puts a prepared fault in force, for open watches too if it says so.
+// add activates a prepared fault. If Open is set, it also applies to open watches.
 func (s *rules) add(f *Fault) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -32,7 +32,7 @@ func (s *rules) add(f *Fault) int {
 	return f.ID
 }
 
-// take returns the first fault that meets a request, and counts it.
+// match returns the first fault that matches a request, and counts the hit.
 func (s *rules) take(r *http.Request) *Fault {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,7 +45,7 @@ func (s *rules) take(r *http.Request) *Fault {
 	return nil
 }
 
-// clear ends one fault, or all for id 0; what it stalls goes on.
+// clear removes one fault, or all if id is 0, and resumes the stalled requests.
 func (s *rules) clear(id int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,7 +83,7 @@ func (s *rules) closeWatch(body *watchBody) {
 	delete(s.watches, body)
 }
 
-// watchPaths are the open watches, with their queries.
+// watchPaths returns the URLs of the open watches.
 func (s *rules) watchPaths() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -20,7 +20,7 @@ var reasons = map[int]metav1.StatusReason{
 	http.StatusGatewayTimeout:      metav1.StatusReasonTimeout,
 }
 
-// statusObject is what an API server would answer with this code.
+// statusObject builds the Status that an API server returns for this code.
 func statusObject(code, retryAfterSeconds int) metav1.Status {
 	status := metav1.Status{
 		TypeMeta: metav1.TypeMeta{Kind: "Status", APIVersion: "v1"},
@@ -40,7 +40,7 @@ func errorEvent(code int) string {
 	return `{"type":"ERROR","object":` + toJSON(statusObject(code, 0)) + "}\n"
 }
 
-// toJSON encodes what cannot fail to be encoded: our own plain structs.
+// toJSON panics on error, which cannot happen for plain structs.
 func toJSON(value any) string {
 	text, err := json.Marshal(value)
 	if err != nil {

@@ -17,15 +17,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// idle is what a container runs when its spec names no command. The sleep
-// outlives a crashed cluster, so it must not be endless.
+// idle is the default container command. The sleep is short because it would outlive a crashed
+// cluster.
 var idle = []string{"/bin/sh", "-c",
 	`trap 'echo stopping; exit 0' TERM; echo "started $CONTAINER in $POD"; while :; do sleep 15 >/dev/null 2>&1 & wait $!; done`}
 
 // startErrorCode is what runtimes report for a container that cannot start.
 const startErrorCode = 128
 
-// The kubelet begins with 10 s and ends with 5 min; tests cannot wait so long.
+// A real kubelet backs off from 10 s to 5 min, which is too slow for tests.
 const (
 	firstBackoff   = time.Second
 	longestBackoff = 30 * time.Second
@@ -61,8 +61,7 @@ func (c *container) status() corev1.ContainerStatus {
 	return status
 }
 
-// output is the log of the current process or of the one before; nil if there
-// was none.
+// output returns the current or previous log, or nil if there is none.
 func (c *container) output(previous bool) *output {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -79,8 +78,8 @@ func (c *container) set(change func()) {
 	c.pod.report()
 }
 
-// loop runs the container until its restart policy or the pod's end says stop,
-// and returns the last exit code.
+// loop restarts the container according to its policy until the Pod stops, and returns the
+// last exit code.
 func (c *container) loop(policy corev1.RestartPolicy) int32 {
 	if host, _, _ := strings.Cut(c.spec.Image, "/"); strings.HasSuffix(host, ".invalid") {
 		return c.failToPull()
@@ -124,9 +123,8 @@ func terminated(began metav1.Time, code int32, err error) *corev1.ContainerState
 	return state
 }
 
-// failToPull waits for the pod's end as a container whose image cannot be had.
-// There are no images here; registries under .invalid, a name that never
-// resolves (RFC 2606), stand for one that is missing.
+// failToPull reports an image pull failure until the Pod stops. No images are pulled here: a
+// registry under .invalid (RFC 2606) simulates a missing image.
 func (c *container) failToPull() int32 {
 	message := fmt.Sprintf("failed to pull image %q: no such host", c.spec.Image)
 	c.set(func() { c.state = waiting("ErrImagePull", message) })
@@ -142,7 +140,7 @@ func (c *container) failToPull() int32 {
 	return startErrorCode
 }
 
-// once runs the process to its end; an error means that it did not start.
+// runOnce runs the process until it exits. An error means that it could not start.
 func (c *container) once(began metav1.Time) (int32, error) {
 	argv := append(append([]string{}, c.spec.Command...), c.spec.Args...)
 	if len(c.spec.Command) == 0 {
@@ -206,7 +204,7 @@ func (c *container) startProcess(command *exec.Cmd, log *output) (closeInput fun
 func (c *container) command(argv []string, terminal bool) *exec.Cmd {
 	command := exec.Command(argv[0], argv[1:]...)
 	command.Dir = c.pod.folder
-	// A child that keeps the output open must not keep the container.
+	// Do not wait for a child process that keeps the output open.
 	command.WaitDelay = time.Second
 	command.SysProcAttr = childAttributes(terminal)
 	command.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + c.pod.folder, "PS1=$ ", "TERM=xterm-256color",
@@ -224,7 +222,7 @@ func killGroup(command *exec.Cmd, signal syscall.Signal) {
 	}
 }
 
-// exitCode is that of a shell: 128 and the signal for a killed process.
+// exitCode follows the shell convention of 128 plus the signal number for a killed process.
 func exitCode(err error) int32 {
 	var exit *exec.ExitError
 	switch {

@@ -1,6 +1,5 @@
-// Package kubelet makes fake nodes whose pods really run: a container is a
-// process of this host in a temporary folder, not isolated from it. Exec,
-// attach, logs and port-forward answer as a kubelet's do.
+// Package kubelet provides fake nodes that run each container as an unisolated host process in
+// a temporary folder. Exec, attach, logs and port-forward behave like a real kubelet's.
 package kubelet
 
 import (
@@ -47,7 +46,7 @@ type kubelet struct {
 // Start registers count nodes named node-1, node-2 and so on, and runs what is
 // scheduled to them. Pods keep their files in folder.
 func Start(authority *pki.Authority, client kubernetes.Interface, folder string, count int) (*Nodes, error) {
-	// Containers of a cluster that was killed left their files.
+	// Remove files left by a cluster that was killed.
 	if err := os.RemoveAll(folder); err != nil {
 		return nil, err
 	}
@@ -72,8 +71,8 @@ func Start(authority *pki.Authority, client kubernetes.Interface, folder string,
 	return nodes, nil
 }
 
-// Stop ends all containers and removes their files. It does not touch the
-// pods' status: on a cluster that starts again they run again.
+// Stop kills all containers and removes their files. Pod statuses are unchanged, so the Pods
+// run again after a restart.
 func (n *Nodes) Stop() error {
 	var group sync.WaitGroup
 	for _, k := range n.kubelets {
@@ -121,7 +120,7 @@ func (k *kubelet) stop() {
 
 func (k *kubelet) serve(listener net.Listener) {
 	k.server = newServer(k)
-	// Serve ends when stop closes the server; there is no other end.
+	// Serve returns only when stop closes the server.
 	go k.server.Serve(listener)
 }
 

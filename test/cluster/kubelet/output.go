@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// output keeps what a container wrote, as bytes with the time each line began.
+// output buffers a container's log and the start time of each line.
 type output struct {
 	mu     sync.Mutex
 	text   []byte
@@ -23,8 +23,7 @@ type logLine struct {
 	start int
 }
 
-// logOptions are those of the API's PodLogOptions; tail and limit are negative
-// when absent.
+// logOptions mirrors PodLogOptions. tail and limit are negative when unset.
 type logOptions struct {
 	tail, limit        int
 	since              time.Time

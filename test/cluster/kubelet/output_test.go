@@ -14,7 +14,7 @@ import (
 func written(parts ...string) *output {
 	o := newOutput()
 	for _, part := range parts {
-		// An output takes everything.
+		// Write never fails.
 		_, _ = o.Write([]byte(part))
 	}
 	return o

@@ -41,8 +41,8 @@ type podRunner struct {
 var (
 	podCount    atomic.Int64
 	hostAddress = sync.OnceValue(func() string {
-		// The API server's pod proxy works for pods with hostNetwork at this
-		// address, and never at a loopback one.
+		// The API server's Pod proxy rejects loopback addresses, so hostNetwork Pods need an external
+		// one.
 		if outer := ports.OuterAddress(); outer != "" {
 			return outer
 		}
@@ -60,7 +60,7 @@ func newPodRunner(pod *corev1.Pod, client kubernetes.Interface, recorder record.
 			p.add(spec)
 		}
 	}
-	// A pod that ran before this process starts anew, as after a node's reboot.
+	// Containers from a previous run count as restarted, as after a node reboot.
 	for _, before := range append(append([]corev1.ContainerStatus{}, pod.Status.InitContainerStatuses...), pod.Status.ContainerStatuses...) {
 		if c := p.containers[before.Name]; c != nil && before.ContainerID != "" {
 			c.restarts = before.RestartCount + 1
@@ -100,8 +100,8 @@ func (p *podRunner) start() {
 	}()
 }
 
-// runInit runs the init containers one after the other; sidecars stay running.
-// It says whether the others may start.
+// runInit runs the init containers in order and leaves sidecars running. It reports whether
+// the main containers may start.
 func (p *podRunner) runInit() bool {
 	for _, spec := range p.pod.Spec.InitContainers {
 		c := p.container(spec.Name)
@@ -153,7 +153,7 @@ func (p *podRunner) event(kind, reason, message string) {
 	}
 }
 
-// report writes the pod's status as it is now.
+// report updates the Pod's status.
 func (p *podRunner) report() {
 	p.statusMu.Lock()
 	defer p.statusMu.Unlock()

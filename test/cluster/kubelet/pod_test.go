@@ -120,7 +120,7 @@ func TestChildrenEndWithTheirContainer(t *testing.T) {
 	})
 	p.stop(0)
 	eventually(t, "the child has ended", func() bool {
-		// A zombie that nobody collects yet has ended too.
+		// An unreaped zombie counts as exited.
 		stat, err := os.ReadFile("/proc/" + strconv.Itoa(child) + "/stat")
 		return syscall.Kill(child, 0) != nil || err == nil && strings.Contains(string(stat), ") Z ")
 	})

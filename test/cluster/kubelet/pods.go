@@ -11,8 +11,8 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// ShownOnlyLabel marks pods that no kubelet runs: scale tests put tens of
-// thousands of them into lists. The kubelets do not even watch them.
+// DisplayOnlyLabel marks Pods that the kubelets neither watch nor run. Scale tests create tens
+// of thousands of them.
 const ShownOnlyLabel = "test-cluster.gatehouse.test/shown-only"
 
 func (k *kubelet) watchPods(ctx context.Context) {
@@ -22,7 +22,7 @@ func (k *kubelet) watchPods(ctx context.Context) {
 	}
 	watch := cache.NewFilteredListWatchFromClient(k.client.CoreV1().RESTClient(), "pods", "", onlyOurs)
 	informer := cache.NewSharedInformer(watch, &corev1.Pod{}, 0)
-	// The only error is that of an informer that has ended.
+	// This fails only if the informer has stopped.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    func(object any) { k.sync(object.(*corev1.Pod)) },
 		UpdateFunc: func(_, object any) { k.sync(object.(*corev1.Pod)) },
@@ -68,8 +68,8 @@ func (k *kubelet) sync(pod *corev1.Pod) {
 	}
 }
 
-// remove completes a graceful deletion, as only a kubelet may. That the pod is
-// gone already is fine.
+// remove completes a graceful deletion, which is the kubelet's job. The Pod may already be
+// gone.
 func (k *kubelet) remove(pod *corev1.Pod) {
 	zero := int64(0)
 	_ = k.client.CoreV1().Pods(pod.Namespace).Delete(context.Background(), pod.Name, metav1.DeleteOptions{

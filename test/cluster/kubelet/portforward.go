@@ -12,8 +12,8 @@ import (
 	"strings"
 )
 
-// PortForward answers declared container ports itself, with a small HTTP
-// server that describes each request, and dials localhost for any other.
+// PortForward serves declared container ports with an HTTP echo server, and dials localhost
+// for other ports.
 func (p *podRunner) PortForward(ctx context.Context, _ string, _ string, port int32, stream io.ReadWriteCloser) error {
 	defer stream.Close()
 	for _, c := range p.pod.Spec.Containers {

@@ -2,8 +2,8 @@ package kubelet
 
 import "syscall"
 
-// childAttributes put a process into a group of its own, unless a terminal
-// makes it a session, and end it when this process dies in any way.
+// childAttributes gives the child its own process group (a terminal already gives it a
+// session), and kills it when this process dies.
 func childAttributes(terminal bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: !terminal}
 }

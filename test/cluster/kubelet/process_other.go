@@ -4,9 +4,8 @@ package kubelet
 
 import "syscall"
 
-// childAttributes put a process into a group of its own, unless a terminal
-// makes it a session. Only Linux can tie its life to ours: elsewhere the
-// containers of a killed cluster outlive it.
+// childAttributes gives the child its own process group (a terminal already gives it a
+// session). Pdeathsig is Linux-only, so containers outlive a killed cluster here.
 func childAttributes(terminal bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: !terminal}
 }

@@ -19,8 +19,8 @@ const (
 	renewEvery     = 10 * time.Second
 )
 
-// register makes the node, or renews the status of the one that an earlier
-// run left: the port of its server is a new one.
+// register creates the Node. If it exists from an earlier run, its status is updated with the
+// new port.
 func (k *kubelet) register(ctx context.Context, port int) error {
 	nodes := k.client.CoreV1().Nodes()
 	node := &corev1.Node{
@@ -45,7 +45,7 @@ func (k *kubelet) register(ctx context.Context, port int) error {
 
 func nodeStatus(name string, port int) corev1.NodeStatus {
 	now := metav1.Now()
-	// Roomy enough for the pods of scale tests, which are only shown.
+	// Large enough for the display-only Pods of scale tests.
 	capacity := corev1.ResourceList{
 		"cpu": resource.MustParse("256"), "memory": resource.MustParse("1Ti"), "pods": resource.MustParse("200000"),
 		"ephemeral-storage": resource.MustParse("1Ti"),
@@ -69,8 +69,7 @@ func nodeStatus(name string, port int) corev1.NodeStatus {
 	}
 }
 
-// heartbeat renews the node's lease, by which the node lifecycle controller
-// knows that the node lives.
+// heartbeat renews the Lease so that the node lifecycle controller keeps the Node ready.
 func (k *kubelet) heartbeat(ctx context.Context) {
 	for {
 		if err := k.renewLease(ctx); err != nil && ctx.Err() == nil {

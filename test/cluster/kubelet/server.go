@@ -24,7 +24,7 @@ func newServer(k *kubelet) *http.Server {
 	mux.HandleFunc("/exec/{namespace}/{pod}/{container}", k.serveExec)
 	mux.HandleFunc("/attach/{namespace}/{pod}/{container}", k.serveAttach)
 	mux.HandleFunc("/portForward/{namespace}/{pod}", k.servePortForward)
-	// Clients that go away in mid-stream are ordinary here.
+	// Clients often disconnect mid-stream, so do not log errors.
 	return &http.Server{Handler: mux, ErrorLog: log.New(io.Discard, "", 0)}
 }
 
@@ -72,7 +72,7 @@ func (k *kubelet) serveLogs(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// parseLogOptions takes what the API server has checked already.
+// parseLogOptions ignores errors, because the API server has validated the query.
 func parseLogOptions(query url.Values, now time.Time) logOptions {
 	options := logOptions{tail: -1, limit: -1,
 		follow: query.Get("follow") == "true", timestamps: query.Get("timestamps") == "true"}

@@ -49,8 +49,8 @@ func isInitialized(statuses []corev1.ContainerStatus) bool {
 	return true
 }
 
-// phaseOf follows the kubelet's rules: a pod runs once all its containers have
-// been started, be it that they wait for a restart now.
+// phaseOf follows the kubelet's rules: a Pod is Running once all containers have started, even
+// if some are waiting to restart.
 func phaseOf(initialized bool, statuses []corev1.ContainerStatus) corev1.PodPhase {
 	ended, failed, unstarted := true, false, !initialized
 	for _, status := range statuses {

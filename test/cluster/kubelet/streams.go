@@ -31,7 +31,7 @@ func (c *container) ExecInContainer(ctx context.Context, _, _, _ string, argv []
 	if err != nil {
 		return utilexec.CodeExitError{Err: err, Code: notFoundCode}
 	}
-	// A client that goes away, or a pod that ends, ends the command.
+	// Kill the command when the client disconnects or the Pod stops.
 	defer context.AfterFunc(ctx, func() { killGroup(command, syscall.SIGKILL) })()
 	defer context.AfterFunc(c.pod.ctx, func() { killGroup(command, syscall.SIGKILL) })()
 	if code := exitCode(command.Wait()); code != 0 {
@@ -57,7 +57,7 @@ func startWithPipes(command *exec.Cmd, in io.Reader, out, errOut io.Writer) erro
 	return command.Start()
 }
 
-// execWithTerminal starts the command and copies until its side is closed.
+// execWithTerminal starts the command and copies its output until the terminal closes.
 func (c *container) execWithTerminal(ctx context.Context, command *exec.Cmd, in io.Reader, out io.Writer, resize <-chan remotecommand.TerminalSize) error {
 	terminal, err := pty.Start(command)
 	if err != nil {
@@ -97,7 +97,7 @@ func (c *container) AttachContainer(ctx context.Context, _, _, _ string, in io.R
 
 func follow(terminal *os.File, resize <-chan remotecommand.TerminalSize) {
 	for size := range resize {
-		// A size that comes after the end is of no use.
+		// Resizing fails harmlessly after the terminal closes.
 		_ = pty.Setsize(terminal, &pty.Winsize{Cols: size.Width, Rows: size.Height})
 	}
 }

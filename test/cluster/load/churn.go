@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// ChurnOptions say what to change and how fast.
+// ChurnOptions configure Churn.
 type ChurnOptions struct {
 	Kind, Namespace string
 	Rate            float64 // operations a second
@@ -21,7 +21,7 @@ type ChurnOptions struct {
 	Seed            uint64
 }
 
-// ChurnCounts is what Churn did.
+// ChurnCounts counts the operations that Churn performed.
 type ChurnCounts struct {
 	Created int     `json:"created"`
 	Updated int     `json:"updated"`
@@ -38,8 +38,7 @@ const (
 	deletion
 )
 
-// plan decides operations from a seed alone, so that the same seed gives the
-// same sequence on any machine.
+// plan generates a deterministic sequence of operations from a seed.
 type plan struct {
 	random *rand.Rand
 	live   []int
@@ -48,8 +47,8 @@ type plan struct {
 
 func newPlan(seed uint64) *plan { return &plan{random: rand.New(rand.NewPCG(seed, seed))} }
 
-// step gives the next operation and the number of its object. Creations are a
-// bit more frequent than deletions, so that there is always something to see.
+// step returns the next operation and its object's index. Creations slightly outnumber
+// deletions, so the list does not run empty.
 func (p *plan) step() (operation, int) {
 	roll := p.random.IntN(100)
 	switch {
@@ -67,8 +66,8 @@ func (p *plan) step() (operation, int) {
 	return deletion, gone
 }
 
-// Churn changes objects named churn-000000 and so on, one operation at a time.
-// A machine that cannot keep the rate does fewer; the counts say how many.
+// Churn changes objects named churn-000000 and so on, one at a time. A slow machine may not
+// reach the rate; the result has the actual counts.
 func Churn(ctx context.Context, client kubernetes.Interface, options ChurnOptions) (ChurnCounts, error) {
 	var counts ChurnCounts
 	target, err := churnTarget(client, options)

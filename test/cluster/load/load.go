@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// maker creates object i of a kind.
+// createFunc creates object i of a kind.
 type maker func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error
 
 var makers = map[string]maker{
@@ -36,7 +36,7 @@ var makers = map[string]maker{
 	},
 	"services": func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error {
 		_, err := client.CoreV1().Services(namespace).Create(ctx, &corev1.Service{
-			// Headless: the range of cluster addresses ends before large counts do.
+			// Headless, because large counts would exhaust the cluster IP range.
 			ObjectMeta: loadMeta(i), Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone,
 				Selector: map[string]string{"app": appName(i)}, Ports: []corev1.ServicePort{{Port: 80}}}}, metav1.CreateOptions{})
 		return err
@@ -59,7 +59,7 @@ var makers = map[string]maker{
 	},
 }
 
-// Kinds are those that Create knows.
+// Kinds returns the kinds that Create supports.
 func Kinds() []string {
 	kinds := make([]string, 0, len(makers))
 	for kind := range makers {
@@ -69,8 +69,7 @@ func Kinds() []string {
 	return kinds
 }
 
-// Create makes count objects of a kind through the API, named load-000000 and
-// so on, with a number of requests at a time.
+// Create creates count objects through the API, named load-000000 and so on.
 func Create(ctx context.Context, client kubernetes.Interface, kind, namespace string, count, atATime int) error {
 	create := makers[kind]
 	if create == nil {
@@ -105,8 +104,8 @@ func Create(ctx context.Context, client kubernetes.Interface, kind, namespace st
 	return context.Cause(ctx)
 }
 
-// ensureNamespace makes the namespace if it is absent, and waits for its
-// service account: no pod can be made before.
+// ensureNamespace creates the namespace if needed and waits for its default ServiceAccount,
+// which Pods require.
 func ensureNamespace(ctx context.Context, client kubernetes.Interface, name string) error {
 	_, err := client.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}, metav1.CreateOptions{})
 	if err != nil && !apierrors.IsAlreadyExists(err) {

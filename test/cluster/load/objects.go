@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Names such as clusters really hold, of several lengths.
+// Realistic names of varying length.
 var apps = []string{
 	"api", "checkout", "cart-service", "payments-worker", "ledger", "search-indexer", "frontend",
 	"recommendation-engine", "mailer", "audit-log-shipper", "session-cache", "image-resizer",
@@ -34,8 +34,8 @@ func loadMeta(i int) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Name: fmt.Sprintf("load-%06d", i), Labels: labelsOf(i)}
 }
 
-// shownPod is a pod that nothing schedules or runs. It can be deleted at once:
-// no kubelet would complete a graceful deletion.
+// displayOnlyPod returns a Pod that is never scheduled or run. Its grace period is zero,
+// because no kubelet would complete its deletion.
 func shownPod(name string, i int) *corev1.Pod {
 	labels, grace := labelsOf(i), int64(0)
 	labels[kubelet.ShownOnlyLabel] = "true"

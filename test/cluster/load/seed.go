@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 )
 
-// putsInTransaction stays below etcd's limit of 128.
+// putsPerTransaction is below etcd's limit of 128.
 const putsInTransaction = 100
 
 // Seed copies one pod many times straight into etcd, which is far faster than

@@ -10,18 +10,17 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 )
 
-// SeedOptions say which pods to seed.
+// SeedOptions describe the Pods to seed.
 type SeedOptions struct {
 	Namespaces []string
 	Prefix     string
-	// Start is the number of the first pod, Count how many there are.
+	// Start is the index of the first Pod.
 	Start, Count int
-	// Nodes are the names to spread them over.
+	// Nodes lists the nodes to distribute the Pods across.
 	Nodes []string
 }
 
-// condition is what a seeded pod is shown as. The weights are those of a large
-// cluster on an ordinary day: most runs, a little is wrong.
+// condition is the state of a seeded Pod. The weights model a large, mostly healthy cluster.
 type condition struct {
 	weight   int
 	phase    corev1.PodPhase
@@ -41,8 +40,7 @@ var conditions = []condition{
 	{weight: 1, phase: corev1.PodFailed, reason: "OOMKilled", exit: 137},
 }
 
-// conditionOf is the same for the same number, so that tests know what to
-// expect; the numbers of one condition are spread over the list.
+// conditionOf is deterministic, and spreads each condition evenly through the list.
 func conditionOf(i int) condition {
 	slot := i * 37 % 100 // 37 and 100 have no common divisor: each slot once in a hundred
 	for _, c := range conditions {
@@ -60,8 +58,7 @@ func (o SeedOptions) PodName(i int) string { return fmt.Sprintf("%s%s-%06d", o.P
 // NamespaceOf is the namespace of seeded pod i.
 func (o SeedOptions) NamespaceOf(i int) string { return o.Namespaces[i%len(o.Namespaces)] }
 
-// vary makes seeded pod i of a stored template. The result shares what does
-// not differ with the template.
+// vary builds Pod i from a template. The result shares unchanged fields with the template.
 func (o SeedOptions) vary(template *corev1.Pod, i int, now time.Time) *corev1.Pod {
 	pod := *template
 	like := shownPod(o.PodName(i), i)

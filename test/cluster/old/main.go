@@ -28,10 +28,10 @@ import (
 	"k8s.io/kubernetes/cmd/kube-apiserver/app/options"
 )
 
-// adminToken signs in a user with all rights: the server listens on loopback and lives for a test.
+// adminToken has full access, which is safe for a short-lived loopback server.
 const adminToken = "admin-token"
 
-// readyLine is what the starter needs.
+// readyLine holds the connection details for the parent process.
 type readyLine struct {
 	Server      string `json:"server"`
 	Token       string `json:"token"`
@@ -105,7 +105,7 @@ func run(dir string) error {
 func startEtcd(dir string) (string, func(), error) {
 	config := embed.NewConfig()
 	config.Dir = filepath.Join(dir, "etcd")
-	// The system chooses the ports; nobody but this process needs to know them.
+	// Use any free ports, since only this process connects to etcd.
 	client, peer := url.URL{Scheme: "http", Host: "127.0.0.1:0"}, url.URL{Scheme: "http", Host: "127.0.0.1:0"}
 	config.ListenClientUrls, config.AdvertiseClientUrls = []url.URL{client}, []url.URL{client}
 	config.ListenPeerUrls, config.AdvertisePeerUrls = []url.URL{peer}, []url.URL{peer}
@@ -139,7 +139,7 @@ func flagsOf(dir, etcdURL string, port int) ([]string, error) {
 	return []string{
 		"--etcd-servers=" + etcdURL,
 		"--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", fmt.Sprintf("--secure-port=%d", port),
-		// Its own certificate for its address is written here.
+		// The server writes its self-signed certificate here.
 		"--cert-dir=" + filepath.Join(dir, "certificates"),
 		"--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
 		"--authorization-mode=RBAC", "--token-auth-file=" + tokens,

@@ -26,8 +26,8 @@ type warnings struct{ texts []string }
 
 func (w *warnings) AddWarning(_, text string) { w.texts = append(w.texts, text) }
 
-// custom reads an object as the server does, and validates it, as an update where
-// there is an old one. Metadata is no part of it.
+// validateCustomResource decodes and validates an object like the server, as an update if Old
+// is set. Metadata is not validated.
 func custom(asked question) answer {
 	var external v1.JSONSchemaProps
 	if err := json.Unmarshal(asked.Schema, &external); err != nil {
@@ -86,7 +86,7 @@ func custom(asked question) answer {
 	return read
 }
 
-// read prunes and defaults, in the server's order.
+// decode prunes and defaults, in the server's order.
 func read(raw json.RawMessage, schema *structural.Structural) (map[string]any, []string, error) {
 	var object map[string]any
 	if err := utiljson.Unmarshal(raw, &object); err != nil {

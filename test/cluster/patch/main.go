@@ -1,7 +1,6 @@
-// Command patch answers what the API server's own libraries make of patches and
-// of schemas of custom resources: the oracle that the project's are held against.
-//
-// It reads one JSON question a line and writes one JSON answer a line.
+// Command patch applies patches and validates custom resources with the API server's
+// libraries, as the reference for differential tests. It reads one JSON request per line and
+// writes one JSON response per line.
 package main
 
 import (
@@ -19,7 +18,6 @@ import (
 	"k8s.io/kube-openapi/pkg/validation/spec"
 )
 
-// question is one of three things, told apart by Kind.
 type question struct {
 	// Kind is "json" for a JSON patch, "apply" for an apply configuration, or
 	// "custom" for a custom resource.
@@ -27,9 +25,9 @@ type question struct {
 	Document json.RawMessage `json:"document"`
 	// Patch is the list of operations, or the apply configuration.
 	Patch json.RawMessage `json:"patch"`
-	// Schemas are those of OpenAPI by name.
+	// Schemas holds OpenAPI schemas by name.
 	Schemas json.RawMessage `json:"schemas"`
-	// Schema is that of a custom resource.
+	// Schema is the custom resource's schema.
 	Schema json.RawMessage `json:"schema"`
 	// Old is the stored object; empty on create.
 	Old json.RawMessage `json:"old"`
@@ -37,11 +35,11 @@ type question struct {
 
 type answer struct {
 	Document any `json:"document,omitempty"`
-	// Error is why there is no document.
+	// Error is set instead of Document on failure.
 	Error string `json:"error,omitempty"`
 	// Unknown are the paths of fields that were pruned.
 	Unknown []string `json:"unknown,omitempty"`
-	// Errors are those of the schema, of lists and of embedded resources.
+	// Errors come from the schema, list types and embedded resources.
 	Errors []string `json:"errors,omitempty"`
 	// Rules are errors of validation rules.
 	Rules    []string `json:"rules,omitempty"`
@@ -75,7 +73,7 @@ func fail(err error) {
 	os.Exit(1)
 }
 
-// answerTo never panics: where the libraries do, that is the answer.
+// handle reports a panic in the libraries as an error.
 func answerTo(asked question) (answered answer) {
 	defer func() {
 		if fault := recover(); fault != nil {

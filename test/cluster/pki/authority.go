@@ -1,5 +1,5 @@
-// Package pki makes the certificates of a test cluster. One authority is
-// trusted for everything: serving, clients, the front proxy and signed CSRs.
+// Package pki issues the certificates of a test cluster. One CA signs everything: servers,
+// clients, the front proxy and CSRs.
 package pki
 
 import (
@@ -22,8 +22,7 @@ import (
 	"time"
 )
 
-// Authority signs with one key kept in a folder, so that a cluster which
-// starts again on the same folder is still trusted by its old clients.
+// CA stores its key in a folder, so that existing clients still trust a restarted cluster.
 type Authority struct {
 	dir         string
 	certificate *x509.Certificate
@@ -33,7 +32,7 @@ type Authority struct {
 	byName map[string]*tls.Certificate
 }
 
-// Open reads the authority kept in dir, or makes a new one there.
+// Open loads the CA in dir, or creates one.
 func Open(dir string) (*Authority, error) {
 	a := &Authority{dir: dir, byName: map[string]*tls.Certificate{}}
 	pair, err := tls.LoadX509KeyPair(a.Path("ca.crt"), a.Path("ca.key"))
@@ -61,19 +60,18 @@ func Open(dir string) (*Authority, error) {
 	return a, nil
 }
 
-// Path is the place of a file of this authority: ca.crt, or NAME.crt,
-// NAME.key and NAME.pub of an issued pair.
+// Path returns the path of ca.crt, or of an issued NAME.crt, NAME.key or NAME.pub.
 func (a *Authority) Path(file string) string { return filepath.Join(a.dir, file) }
 
-// Pool holds the authority's own certificate.
+// Pool returns a pool with the CA certificate.
 func (a *Authority) Pool() *x509.CertPool {
 	pool := x509.NewCertPool()
 	pool.AddCert(a.certificate)
 	return pool
 }
 
-// Issue writes a pair for a client (user and groups) that may also serve on
-// this host. A pair that is there already stays.
+// Issue writes a key pair that is valid for a client and for a server on this host. An
+// existing pair is kept.
 func (a *Authority) Issue(name, user string, groups ...string) error {
 	if _, err := os.Stat(a.Path(name + ".crt")); err == nil {
 		return nil
@@ -92,8 +90,8 @@ func (a *Authority) Issue(name, user string, groups ...string) error {
 	return a.write(name, pair)
 }
 
-// ServerTLS serves with an issued pair; mutual demands a client certificate
-// of this authority.
+// ServerTLS uses an issued key pair. If mutual is set, it requires a client certificate from
+// this CA.
 func (a *Authority) ServerTLS(name string, mutual bool) (*tls.Config, error) {
 	pair, err := tls.LoadX509KeyPair(a.Path(name+".crt"), a.Path(name+".key"))
 	if err != nil {
@@ -106,10 +104,9 @@ func (a *Authority) ServerTLS(name string, mutual bool) (*tls.Config, error) {
 	return config, nil
 }
 
-// ServerTLSForAnyName makes a certificate for whatever name a client asks for.
-// The API server calls a webhook service as NAME.NAMESPACE.svc, and only the
-// tests know those names. Clients that dial an address send no name: they get
-// one for the given addresses.
+// ServerTLSForAnyName issues a certificate for any requested server name, because only the
+// tests know the NAME.NAMESPACE.svc names of their webhooks. Clients that send no name get a
+// certificate for the given addresses.
 func (a *Authority) ServerTLSForAnyName(addresses ...net.IP) *tls.Config {
 	return &tls.Config{
 		NextProtos: []string{"h2", "http/1.1"},
@@ -143,7 +140,7 @@ func (a *Authority) certificateFor(name string, addresses []net.IP) (*tls.Certif
 	return pair, nil
 }
 
-// sign signs with the authority's key, or with the new one while there is none.
+// sign signs with the CA's key. The CA certificate itself is self-signed.
 func (a *Authority) sign(template *x509.Certificate) (*tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

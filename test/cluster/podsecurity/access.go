@@ -10,7 +10,7 @@ import (
 	"k8s.io/kubernetes/plugin/pkg/auth/authorizer/rbac"
 )
 
-// access is a request and the roles and bindings that decide it.
+// access holds a request and the RBAC objects to authorize it with.
 type access struct {
 	User        string   `json:"user"`
 	Groups      []string `json:"groups"`
@@ -20,7 +20,7 @@ type access struct {
 	Subresource string   `json:"subresource"`
 	Namespace   string   `json:"namespace"`
 	Name        string   `json:"name"`
-	// Path is that of a request on no resource.
+	// Path is set for a non-resource request.
 	Path string `json:"path"`
 
 	Roles               []*rbacv1.Role               `json:"roles"`

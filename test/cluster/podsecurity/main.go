@@ -1,8 +1,6 @@
-// Command podsecurity answers what the server's own code says of pods and of
-// access: the checks of Pod Security, limit ranges and quotas, and the
-// authorizer of roles and bindings. The project's gates are held against it.
-//
-// It reads one JSON question a line and writes one JSON answer a line.
+// Command podsecurity runs the API server's Pod Security, LimitRanger, quota and RBAC code, as
+// the reference for differential tests. It reads one JSON request per line and writes one JSON
+// response per line.
 package main
 
 import (
@@ -16,31 +14,30 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// question is about a pod, about access, or about the labels of a namespace.
+// request holds a Pod, an access check or namespace labels.
 type question struct {
 	Pod *corev1.Pod `json:"pod"`
-	// Level and Version are those that the pod is held against.
+	// Level and Version select the Pod Security standard.
 	Level   string `json:"level"`
 	Version string `json:"version"`
 
-	// LimitRange and Quota are held against the pod in place of a level.
+	// LimitRange or Quota, if set, is checked instead of Level.
 	LimitRange *corev1.LimitRange    `json:"limitRange"`
 	Quota      *corev1.ResourceQuota `json:"quota"`
 
 	Access *access `json:"access"`
-	// Labels are those of a namespace, which are read as a policy.
+	// Labels are namespace labels to parse as a Pod Security policy.
 	Labels map[string]string `json:"labels"`
 }
 
-// answer is what the server's code makes of a question.
 type answer struct {
-	// Detail is empty where the pod is allowed.
+	// Detail is empty if the Pod is allowed.
 	Detail  string   `json:"detail,omitempty"`
 	Policy  string   `json:"policy,omitempty"`
 	Errors  []string `json:"errors,omitempty"`
 	Allowed bool     `json:"allowed,omitempty"`
 	Reason  string   `json:"reason,omitempty"`
-	// Pod is the pod after limits were filled in.
+	// Pod has the LimitRange defaults applied.
 	Pod *corev1.Pod `json:"pod,omitempty"`
 }
 

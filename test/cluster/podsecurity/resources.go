@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// limit fills in what a limit range gives and says what it refuses.
+// applyLimitRange applies the defaults of a LimitRange and then validates the Pod.
 func limit(limits *corev1.LimitRange, pod *corev1.Pod) answer {
 	internal := &core.Pod{}
 	if err := conversion.Convert_v1_Pod_To_core_Pod(pod.DeepCopy(), internal, nil); err != nil {
@@ -32,7 +32,7 @@ func limit(limits *corev1.LimitRange, pod *corev1.Pod) answer {
 	return said
 }
 
-// charge creates a pod under a quota.
+// checkQuota checks whether a quota allows the Pod to be created.
 func charge(quota *corev1.ResourceQuota, pod *corev1.Pod) answer {
 	attributes := admission.NewAttributesRecord(
 		pod, nil, corev1.SchemeGroupVersion.WithKind("Pod"), quota.Namespace, pod.Name,

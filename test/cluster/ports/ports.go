@@ -1,6 +1,5 @@
-// Package ports finds addresses to listen on without the race of asking for a
-// free port, closing it and hoping that nobody takes it before it is opened
-// again.
+// Package ports allocates ports without the race of closing a free port and reopening it
+// later.
 package ports
 
 import (
@@ -14,16 +13,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Systems take the ports of outgoing connections from above this range
-// (Linux from 32768, macOS from 49152).
+// This range is below the ephemeral ports (from 32768 on Linux and 49152 on macOS).
 const (
 	lowestLasting  = 20000
 	highestLasting = 32000
 )
 
-// ListenLasting opens host:port for a server whose clients must find it again
-// after a restart. Port 0 takes a free one that no outgoing connection can be
-// given while the server is away.
+// ListenStable listens on a port that must survive a restart. Port 0 picks a non-ephemeral
+// port, which no outgoing connection can take while the server is down.
 func ListenLasting(host string, port int, patience time.Duration) (*net.TCPListener, error) {
 	if port != 0 {
 		return Listen(host, port, patience)
@@ -36,9 +33,8 @@ func ListenLasting(host string, port int, patience time.Duration) (*net.TCPListe
 	}
 }
 
-// Listen opens host:port. Port 0 takes any free one. A port asked for by
-// number may still be held by a predecessor that is ending, so a busy one is
-// tried again until patience runs out.
+// Listen listens on host:port, or on any free port for 0. It retries a busy port until the
+// timeout, because the previous process may still be exiting.
 func Listen(host string, port int, patience time.Duration) (*net.TCPListener, error) {
 	deadline := time.Now().Add(patience)
 	for {
@@ -56,18 +52,17 @@ func Listen(host string, port int, patience time.Duration) (*net.TCPListener, er
 	}
 }
 
-// Number is the port that a listener got.
+// Number returns the listener's port.
 func Number(listener net.Listener) int { return listener.Addr().(*net.TCPAddr).Port }
 
-// Reservation keeps a loopback port for a server that opens its own listener
-// with SO_REUSEPORT. It is bound but not listening, so it gets no connections,
-// and the system gives the port to nobody else.
+// Reservation holds a loopback port for a server that listens with SO_REUSEPORT. The socket is
+// bound but not listening, so it receives no connections.
 type Reservation struct {
 	Port   int
 	socket int
 }
 
-// Reserve takes a free loopback port.
+// Reserve reserves a free loopback port.
 func Reserve() (*Reservation, error) {
 	socket, err := unix.Socket(unix.AF_INET, unix.SOCK_STREAM, 0)
 	if err != nil {
@@ -91,12 +86,11 @@ func Reserve() (*Reservation, error) {
 	return &Reservation{Port: bound.(*unix.SockaddrInet4).Port, socket: socket}, nil
 }
 
-// Release ends the reservation; a server that listens on the port stays.
+// Release frees the reservation without affecting a server on the port.
 func (r *Reservation) Release() { unix.Close(r.socket) }
 
-// OuterAddress is this host's first IPv4 address beyond loopback, or "" if it
-// has none. The API server refuses loopback addresses in EndpointSlices and in
-// its pod proxy.
+// ExternalAddress returns the host's first non-loopback IPv4 address, or "". The API server
+// rejects loopback addresses in EndpointSlices and in its Pod proxy.
 func OuterAddress() string {
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package profile says which APIs a test cluster serves.
+// Package profile defines which APIs a test cluster serves.
 package profile
 
 import (
@@ -16,9 +16,8 @@ const (
 	All Profile = "all"
 )
 
-// Alpha APIs need their gate as well as the runtime configuration. AllAlpha
-// would also turn on CBOR in client-go, which breaks informers: name alpha
-// gates singly.
+// Alpha APIs need a feature gate as well as --runtime-config. They are listed individually
+// because AllAlpha enables CBOR in client-go, which breaks informers.
 const allFeatureGates = "AllBeta=true,ShardedListAndWatch=true,GenericWorkload=true"
 
 // Parse accepts the names of the profiles.
@@ -38,9 +37,8 @@ func (p Profile) Flags() []string {
 	return nil
 }
 
-// MergeFlags appends extra flags to ours. Later ones win where a flag holds
-// one value; feature gates and the runtime configuration are joined, because
-// the caller means to change one gate and not to drop the profile's.
+// MergeFlags appends extra flags, which override single-valued ones. Feature gates and the
+// runtime configuration are joined, so that changing one gate keeps the profile's others.
 func MergeFlags(ours, extra []string) []string {
 	merged := append([]string{}, ours...)
 	for _, flag := range extra {

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Answer is what a webhook says. The zero value allows without a change.
+// Response configures a webhook's response. The zero value allows the request unchanged.
 type Answer struct {
 	Allowed          *bool             `json:"allowed,omitempty"` // absent: true
 	Status           *metav1.Status    `json:"status,omitempty"`
@@ -20,7 +20,7 @@ type Answer struct {
 	Warnings         []string          `json:"warnings,omitempty"`
 	AuditAnnotations map[string]string `json:"auditAnnotations,omitempty"`
 	DelayMillis      int               `json:"delayMillis,omitempty"`
-	// HTTPStatus answers with this code and Body and no AdmissionReview.
+	// HTTPStatus, if set, is sent with Body instead of an AdmissionReview.
 	HTTPStatus int    `json:"httpStatus,omitempty"`
 	Body       string `json:"body,omitempty"`
 }
@@ -45,18 +45,18 @@ func (a Answer) response(request *admissionv1.AdmissionRequest) *admissionv1.Adm
 	return response
 }
 
-// answerByPath reads the first segment of a path: a webhook's URL says what
-// it does, so that a test needs no call to set it up.
+// responseForPath chooses a response from the first path segment, so that tests need no setup
+// call.
 //
-//	/deny         refuses with 403
-//	/mutate-N     adds the label testbed-N: N
-//	/warn         allows with a warning
-//	/bad-patch    allows with a patch of a field that is not there
-//	/slow-D       allows after the duration D (60 s if D is none)
-//	/error        fails with HTTP 500
-//	/invalid      answers JSON that is no AdmissionReview
+//	/deny       denies with 403
+//	/mutate-N   adds the label testbed-N: N
+//	/warn       allows with a warning
+//	/bad-patch  allows with a patch for a missing field
+//	/slow-D     allows after the duration D (60 s if D is invalid)
+//	/error      fails with HTTP 500
+//	/invalid    returns JSON that is not an AdmissionReview
 //
-// Any other path allows.
+// Any other path allows the request.
 func answerByPath(path string, request *admissionv1.AdmissionRequest) Answer {
 	segment, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
 	action, rest, _ := strings.Cut(segment, "-")
@@ -87,7 +87,7 @@ func answerByPath(path string, request *admissionv1.AdmissionRequest) Answer {
 
 func labelPatch(name string, request *admissionv1.AdmissionRequest) json.RawMessage {
 	var object struct{ Metadata metav1.ObjectMeta }
-	// An object that cannot be read has no labels to keep.
+	// Treat an undecodable object as having no labels.
 	_ = json.Unmarshal(request.Object.Raw, &object)
 	label := fmt.Sprintf(`{"op":"add","path":"/metadata/labels/testbed-%s","value":%q}`, name, name)
 	if object.Metadata.Labels == nil {

@@ -1,5 +1,5 @@
-// Package webhook is an admission webhook server for tests: it remembers every
-// AdmissionReview it gets, and answers as its path or the test says.
+// Package webhook is an admission webhook server for tests. It records every AdmissionReview
+// and responds according to the request path or a configured response.
 package webhook
 
 import (
@@ -13,10 +13,10 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 )
 
-// A test that forgets to clear must not fill the memory of the machine.
+// Bounds memory use if a test never clears the records.
 const remembered = 10000
 
-// Record is one request as it came.
+// Record is one received request.
 type Record struct {
 	Time   time.Time                    `json:"time"`
 	Path   string                       `json:"path"`
@@ -24,19 +24,18 @@ type Record struct {
 	Review *admissionv1.AdmissionReview `json:"review"`
 }
 
-// Recorder is the handler. Beside reviews it serves its own control:
+// Recorder handles AdmissionReviews and these control requests:
 //
-//	GET    /_requests?path=PREFIX   what came, oldest first
-//	DELETE /_requests               forgets it
-//	PUT    /_answers?path=PATH      answers PATH with the Answer in the body
-//	DELETE /_answers                back to answers by path
+//	GET    /_requests?path=PREFIX  lists recorded requests, oldest first
+//	DELETE /_requests              clears them
+//	PUT    /_answers?path=PATH     sets the Response for PATH
+//	DELETE /_answers               restores the default responses
 type Recorder struct {
 	mu      sync.Mutex
 	seen    []Record
 	answers map[string]Answer
 }
 
-// NewRecorder has seen nothing.
 func NewRecorder() *Recorder { return &Recorder{answers: map[string]Answer{}} }
 
 func (rec *Recorder) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -13,16 +13,14 @@ import (
 	"gatehouse.test/cluster/ports"
 )
 
-// Server listens on loopback for webhooks called by URL, and on the host's
-// outer address for those called through a Service: an EndpointSlice must not
-// hold a loopback address.
+// Server listens on loopback for URL webhooks, and on an external address for Service
+// webhooks, because EndpointSlices reject loopback addresses.
 type Server struct {
 	Recorder *Recorder
 	// URL is the loopback address.
 	URL  string
 	Port int
-	// ServiceIP and ServicePort are the outer address; empty on a machine
-	// that has loopback only.
+	// ServiceIP and ServicePort are unset on a machine that has only loopback.
 	ServiceIP   string
 	ServicePort int
 
@@ -54,11 +52,11 @@ func Start(authority *pki.Authority, port, servicePort int) (*Server, error) {
 	s.server = &http.Server{Handler: s.Recorder, TLSConfig: config,
 		ErrorLog: log.New(io.Discard, "", 0)} // refused handshakes are what some tests want
 	for _, listener := range listeners {
-		// Serve ends when Stop closes the server; there is no other end.
+		// Serve returns only when Stop closes the server.
 		go s.server.Serve(tls.NewListener(listener, config))
 	}
 	return s, nil
 }
 
-// Stop ends open calls too: a slow one would hold it up.
+// Stop also aborts open calls, so that a slow webhook cannot block it.
 func (s *Server) Stop() { s.server.Close() }

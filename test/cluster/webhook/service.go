@@ -12,11 +12,11 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// ServicePort is the port of the Services that MakeService makes.
+// ServicePort is the port of the Services from CreateService.
 const ServicePort = 443
 
-// MakeService makes the namespace if it is absent, a Service without selector
-// and an EndpointSlice that points at the address. Existing ones are renewed.
+// CreateService creates a namespace, a Service without a selector, and an EndpointSlice for
+// the address. An existing EndpointSlice is updated.
 func MakeService(ctx context.Context, client kubernetes.Interface, namespace, name, address string, port int) error {
 	if address == "" {
 		return errors.New("this machine has no address beyond loopback, and EndpointSlices refuse loopback: " +
@@ -44,7 +44,7 @@ func MakeService(ctx context.Context, client kubernetes.Interface, namespace, na
 }
 
 func endpointSlice(service, address string, port int32) *discoveryv1.EndpointSlice {
-	// The port's name must be that of the Service's port.
+	// The port name must match the Service's.
 	name, protocol, ready := "https", corev1.ProtocolTCP, true
 	return &discoveryv1.EndpointSlice{
 		ObjectMeta: metav1.ObjectMeta{Name: service + "-webhook", Labels: map[string]string{
