@@ -1,6 +1,6 @@
 # Installers. `npm run package` stages dist/, a package.json of six lines and LICENSE in
 # release/app and runs electron-builder on that folder: neither sources nor node_modules can
-# reach the archive. `npm run package` stops at the unpacked app; `-- --installers` goes on.
+# reach the archive. `npm run package` stops at the unpacked app; `-- --installers` also builds installers.
 appId: gatehouse.client
 productName: Gatehouse
 copyright: The Gatehouse authors, Apache-2.0
@@ -18,7 +18,7 @@ publish: null
 electronLanguages: [en, en-US]
 generateUpdatesFilesForAllChannels: false
 
-# What a packaged Electron can no longer be talked into. Set right before signing, read back by
+# Electron features that are disabled in the package. They are set before signing and verified by
 # build/package/fuses.ts, which fails the build on a difference.
 electronFuses:
   runAsNode: false
@@ -30,12 +30,12 @@ electronFuses:
   grantFileProtocolExtraPrivileges: false
   resetAdHocDarwinSignature: true
 
-# Links are asked about before a context opens.
+# The user must confirm a link before it opens a context.
 protocols:
   - name: Gatehouse link
     schemes: [gatehouse]
 
-# A kubeconfig is ours to open. YAML stays with the editor: see mac, linux and installer.nsh.
+# Gatehouse is the default app for kubeconfigs, but not for YAML: see mac, linux and installer.nsh.
 fileAssociations:
   - ext: kubeconfig
     name: Kubeconfig
@@ -65,7 +65,7 @@ mac:
       role: Viewer
       rank: Alternate
   extendInfo:
-    # Clusters of one’s own network are reached by address.
+    # Required to reach clusters on the local network.
     NSLocalNetworkUsageDescription: Gatehouse connects to the clusters of your kubeconfig.
 dmg:
   title: Gatehouse ${version}

@@ -100,7 +100,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      # On this system’s Electron; the task reads the fuses back and fails on a difference.
+      # Packages Electron for this OS and verifies its fuses.
       - run: npm run package
       - name: Smoke test
         run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} node test/electron/smoke.ts
@@ -114,7 +114,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      # docs/security.md answers each kind of finding; a kind it does not name fails.
+      # Fails on any type of finding that docs/security.md does not explain.
       - name: Findings are those that docs/security.md answers
         run: |
           for folder in main preload renderer shared; do

@@ -1,5 +1,5 @@
-# Installers for every system, from a tag. Signed where the repository has the certificates, and
-# saying so where it has not.
+# Builds installers for every OS from a tag. They are signed if the repository has certificates,
+# and reported as unsigned otherwise.
 name: release
 on:
   push:
@@ -40,7 +40,7 @@ jobs:
             printf '%s\n' "$KEY" > "$RUNNER_TEMP/notary.p8"
             echo "APPLE_API_KEY=$RUNNER_TEMP/notary.p8" >> "$GITHUB_ENV"
           fi
-      # The task reads the fuses back and fails on a difference.
+      # Also verifies the Electron fuses.
       - name: Installers
         shell: bash
         run: npm run package -- --installers

@@ -43,7 +43,7 @@ func program(args ...string) *exec.Cmd {
 }
 
 // clusterProcess is a cluster running in a child process.
-type running struct {
+type clusterProcess struct {
 	readyLine
 	t       *testing.T
 	dir     string
@@ -53,9 +53,9 @@ type running struct {
 	client  kubernetes.Interface
 }
 
-func startUp(t *testing.T, dir string, args ...string) *running {
+func startUp(t *testing.T, dir string, args ...string) *clusterProcess {
 	t.Helper()
-	r := &running{t: t, dir: dir, command: program(append([]string{"up", "-dir", dir}, args...)...)}
+	r := &clusterProcess{t: t, dir: dir, command: program(append([]string{"up", "-dir", dir}, args...)...)}
 	r.command.Stderr = &r.errors
 	output, err := r.command.StdoutPipe()
 	if err != nil {
@@ -75,21 +75,21 @@ func startUp(t *testing.T, dir string, args ...string) *running {
 	if err := json.Unmarshal(line, &r.readyLine); err != nil {
 		t.Fatalf("the ready line is %s: %v", line, err)
 	}
-	if r.client, err = clientFor(r.Kubeconfig); err != nil {
+	if r.client, err = newClient(r.Kubeconfig); err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("ready in %d ms", r.ReadyMillis)
+	t.Logf("ready in %d ms", r.ReadyMs)
 	return r
 }
 
 // wait waits for the process to exit and checks that it left no processes or listeners.
-func (r *running) wait() {
+func (r *clusterProcess) wait() {
 	r.t.Helper()
-	began := time.Now()
+	start := time.Now()
 	if err := r.command.Wait(); err != nil {
 		r.t.Errorf("it ended with %v\n%s", err, r.errors.String())
 	}
-	r.t.Logf("stopped in %v", time.Since(began).Round(time.Millisecond))
+	r.t.Logf("stopped in %v", time.Since(start).Round(time.Millisecond))
 	if entries, err := os.ReadDir("/proc"); err == nil { // Linux
 		for _, entry := range entries {
 			if folder, err := os.Readlink("/proc/" + entry.Name() + "/cwd"); err == nil && strings.HasPrefix(folder, r.dir) {
@@ -109,14 +109,14 @@ func (r *running) wait() {
 	}
 }
 
-func (r *running) leavesNothing() {
+func (r *clusterProcess) assertDirRemoved() {
 	r.t.Helper()
 	if _, err := os.Stat(r.dir); !os.IsNotExist(err) {
 		r.t.Errorf("its folder is left: %v", err)
 	}
 }
 
-func (r *running) kubectl(args ...string) (stdout, stderr string, code int) {
+func (r *clusterProcess) kubectl(args ...string) (stdout, stderr string, code int) {
 	r.t.Helper()
 	command := program(append([]string{"kubectl", "--kubeconfig", r.Kubeconfig, "--cache-dir", filepath.Join(r.dir, "kubectl-cache")}, args...)...)
 	var out, errs bytes.Buffer
@@ -127,7 +127,7 @@ func (r *running) kubectl(args ...string) (stdout, stderr string, code int) {
 	return out.String(), errs.String(), command.ProcessState.ExitCode()
 }
 
-func (r *running) serves(groupVersion string) bool {
+func (r *clusterProcess) serves(groupVersion string) bool {
 	r.t.Helper()
 	_, err := r.client.Discovery().ServerResourcesForGroupVersion(groupVersion)
 	if err != nil && !apierrors.IsNotFound(err) {
@@ -136,7 +136,7 @@ func (r *running) serves(groupVersion string) bool {
 	return err == nil
 }
 
-func (r *running) runPod(name string) {
+func (r *clusterProcess) runPod(name string) {
 	r.t.Helper()
 	ctx, pods := context.Background(), r.client.CoreV1().Pods("default")
 	_, err := pods.Create(ctx, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PodSpec{
@@ -150,14 +150,14 @@ func (r *running) runPod(name string) {
 	})
 }
 
-func (r *running) eventually(what string, check func() bool) {
+func (r *clusterProcess) eventually(description string, check func() bool) {
 	r.t.Helper()
 	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); time.Sleep(20 * time.Millisecond) {
 		if check() {
 			return
 		}
 	}
-	r.t.Fatalf("never: %s", what)
+	r.t.Fatalf("timed out waiting until %s", description)
 }
 
 func TestTwoClustersAtOnce(t *testing.T) {
@@ -189,14 +189,14 @@ func TestTwoClustersAtOnce(t *testing.T) {
 
 	all.input.Close()
 	all.wait()
-	all.leavesNothing()
+	all.assertDirRemoved()
 	_ = parent.Process.Kill()
-	_ = parent.Wait() // killed: that is its end
+	_ = parent.Wait() // an error is expected after Kill
 	stock.wait()
-	stock.leavesNothing()
+	stock.assertDirRemoved()
 }
 
-func checkPods(t *testing.T, r *running) {
+func checkPods(t *testing.T, r *clusterProcess) {
 	r.runPod("web")
 	if out, _, code := r.kubectl("exec", "web", "--", "sh", "-c", "echo hi $POD; exit 3"); out != "hi web\n" || code != 3 {
 		t.Errorf("exec: %q, code %d", out, code)
@@ -215,26 +215,26 @@ func checkPods(t *testing.T, r *running) {
 	}
 	defer func() {
 		_ = forward.Process.Kill()
-		_ = forward.Wait() // killed: that is its end
+		_ = forward.Wait() // an error is expected after Kill
 	}()
 	line, err := bufio.NewReader(output).ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
 	}
 	address := strings.Fields(strings.TrimPrefix(line, "Forwarding from "))[0]
-	answer, err := http.Get("http://" + address + "/path")
+	resp, err := http.Get("http://" + address + "/path")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	if body, err := io.ReadAll(answer.Body); err != nil || !strings.Contains(string(body), `"pod":"default/web"`) {
+	defer resp.Body.Close()
+	if body, err := io.ReadAll(resp.Body); err != nil || !strings.Contains(string(body), `"pod":"default/web"`) {
 		t.Errorf("port-forward: %s %v", body, err)
 	}
 }
 
-func checkUsers(t *testing.T, r *running) {
+func checkUsers(t *testing.T, r *clusterProcess) {
 	for user, allowed := range map[string]bool{"admin": true, "token": true, "viewer": false, "team": false} {
-		client, err := clientFor(filepath.Join(r.dir, user+".kubeconfig"))
+		client, err := newClient(filepath.Join(r.dir, user+".kubeconfig"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -244,11 +244,11 @@ func checkUsers(t *testing.T, r *running) {
 		}
 	}
 	if log, err := os.ReadFile(r.AuditLog); err != nil || !bytes.Contains(log, []byte(`"username":"viewer"`)) {
-		t.Errorf("the audit log does not tell: %v", err)
+		t.Errorf("the audit log has no entry for viewer: %v", err)
 	}
 }
 
-func checkSeed(t *testing.T, r *running) {
+func checkSeed(t *testing.T, r *clusterProcess) {
 	if out, err := program("seed", "-dir", r.dir, "-count", "250", "-namespaces", "a,b").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -265,7 +265,7 @@ func checkSeed(t *testing.T, r *running) {
 	}
 }
 
-func TestAKeptClusterStartsAgain(t *testing.T) {
+func TestRestartWithKeptState(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts control planes")
 	}
@@ -293,5 +293,5 @@ func TestAKeptClusterStartsAgain(t *testing.T) {
 	}
 	second.input.Close()
 	second.wait()
-	second.leavesNothing()
+	second.assertDirRemoved()
 }

@@ -18,13 +18,13 @@ func withLifetime(ctx context.Context, untilInputCloses bool, parent int, keep *
 	ctx, cancel := context.WithCancel(ctx)
 	if untilInputCloses {
 		go func() {
-			followInput(os.Stdin, keep)
+			readCommands(os.Stdin, keep)
 			cancel()
 		}()
 	}
 	if parent != 0 {
 		go func() {
-			for processLives(parent) {
+			for processExists(parent) {
 				select {
 				case <-ctx.Done():
 					return
@@ -38,7 +38,7 @@ func withLifetime(ctx context.Context, untilInputCloses bool, parent int, keep *
 }
 
 // readCommands returns when the input closes or fails.
-func followInput(input io.Reader, keep *atomic.Bool) {
+func readCommands(input io.Reader, keep *atomic.Bool) {
 	lines := bufio.NewScanner(input)
 	for lines.Scan() {
 		switch lines.Text() {

@@ -23,19 +23,19 @@ func loadObjects(ctx context.Context, args []string) error {
 	kind := flags.String("kind", "pods", "one of "+strings.Join(load.Kinds(), ", "))
 	count := flags.Int("count", 1000, "number of objects")
 	namespace := flags.String("namespace", "load", "namespace, made if absent")
-	atATime := flags.Int("at-a-time", 32, "number of requests at a time")
+	concurrency := flags.Int("at-a-time", 32, "number of requests at a time")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	client, err := clientFor(*kubeconfig)
+	client, err := newClient(*kubeconfig)
 	if err != nil {
 		return err
 	}
 	start := time.Now()
-	if err := load.Create(ctx, client, *kind, *namespace, *count, *atATime); err != nil {
+	if err := load.Create(ctx, client, *kind, *namespace, *count, *concurrency); err != nil {
 		return err
 	}
-	complain("%d %s made in %v", *count, *kind, time.Since(start).Round(time.Millisecond))
+	printStatus("%d %s made in %v", *count, *kind, time.Since(start).Round(time.Millisecond))
 	return nil
 }
 
@@ -44,12 +44,12 @@ func seedPods(ctx context.Context, args []string) error {
 	dir := flags.String("dir", "", "state folder of the cluster")
 	count := flags.Int("count", 10000, "number of pods")
 	namespaces := flags.String("namespaces", "seed", "namespaces to spread them over, separated by commas; made if absent")
-	prefix := flags.String("prefix", "", "begin of every name")
+	prefix := flags.String("prefix", "", "name prefix")
 	first := flags.Int("start", 0, "number of the first pod")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	client, err := clientFor(filepath.Join(*dir, "admin.kubeconfig"))
+	client, err := newClient(filepath.Join(*dir, "admin.kubeconfig"))
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func seedPods(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	complain("%d pods seeded in %v", *count, time.Since(start).Round(time.Millisecond))
+	printStatus("%d pods seeded in %v", *count, time.Since(start).Round(time.Millisecond))
 	return nil
 }
 
@@ -80,7 +80,7 @@ func churnObjects(ctx context.Context, args []string) error {
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	client, err := clientFor(*kubeconfig)
+	client, err := newClient(*kubeconfig)
 	if err != nil {
 		return err
 	}

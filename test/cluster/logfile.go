@@ -12,14 +12,14 @@ import (
 const logFile = "cluster.log"
 
 // console is the original standard error, even after captureLog.
-var people = os.Stderr
+var console = os.Stderr
 
-func complain(format string, args ...any) {
-	fmt.Fprintf(people, format+"\n", args...)
+func printStatus(format string, args ...any) {
+	fmt.Fprintf(console, format+"\n", args...)
 }
 
 // logf writes to standard error, which captureLog redirects to the log file.
-func note(format string, args ...any) {
+func logf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05.000")+" "+format+"\n", args...)
 }
 
@@ -37,6 +37,6 @@ func captureLog(dir string) (path string, err error) {
 		return "", err
 	}
 	unix.CloseOnExec(old)
-	people = os.NewFile(uintptr(old), "stderr")
+	console = os.NewFile(uintptr(old), "stderr")
 	return path, replaceDescriptor(int(file.Fd()), int(os.Stderr.Fd()))
 }

@@ -21,7 +21,7 @@ import (
 // subcommands get a context that ends with SIGTERM or SIGINT.
 var subcommands = map[string]func(context.Context, []string) error{
 	"up":              up,
-	"webhook":         webhookAlone,
+	"webhook":         standaloneWebhook,
 	"webhook-service": webhookService,
 	"load":            loadObjects,
 	"seed":            seedPods,
@@ -53,7 +53,7 @@ func main() {
 	case errors.Is(err, flag.ErrHelp):
 		os.Exit(2)
 	case err != nil:
-		complain("%s: %v", name, err)
+		printStatus("%s: %v", name, err)
 		os.Exit(1)
 	}
 }
@@ -64,5 +64,5 @@ func usage() string {
 		names = append(names, name)
 	}
 	sort.Strings(names)
-	return "usage: cluster " + strings.Join(names, "|") + " [flags]\neach says its flags with -h"
+	return "usage: cluster " + strings.Join(names, "|") + " [flags]\nuse -h to list a subcommand's flags"
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // processExists also returns true for another user's process.
-func processLives(id int) bool {
+func processExists(id int) bool {
 	err := syscall.Kill(id, 0)
 	return err == nil || errors.Is(err, syscall.EPERM)
 }

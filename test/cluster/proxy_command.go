@@ -64,7 +64,7 @@ func faultProxy(ctx context.Context, args []string) error {
 	defer discard()
 	ctx, cancel := withLifetime(ctx, options.untilClosed, options.parent, &atomic.Bool{})
 	defer cancel()
-	authority, err := proxyAuthority(options)
+	ca, err := openProxyCA(options)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func faultProxy(ctx context.Context, args []string) error {
 		return err
 	}
 	defer proxy.Close()
-	listener, err := ports.ListenLasting("127.0.0.1", options.port, 5*time.Second)
+	listener, err := ports.ListenStable("127.0.0.1", options.port, 5*time.Second)
 	if err != nil {
 		return err
 	}
@@ -84,10 +84,10 @@ func faultProxy(ctx context.Context, args []string) error {
 	}
 	defer control.Close()
 	failed := make(chan error, 2)
-	go func() { failed <- proxy.Serve(listener, authority.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1))) }()
+	go func() { failed <- proxy.Serve(listener, ca.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1))) }()
 	go func() { failed <- http.Serve(control, proxy.Control()) }()
 	server := fmt.Sprintf("https://127.0.0.1:%d", ports.Number(listener))
-	if err := writeProxyKubeconfigs(options.dir, server, authority.Path("ca.crt"), target.BearerToken); err != nil {
+	if err := writeProxyKubeconfigs(options.dir, server, ca.Path("ca.crt"), target.BearerToken); err != nil {
 		return err
 	}
 	err = json.NewEncoder(os.Stdout).Encode(map[string]any{
@@ -106,7 +106,7 @@ func faultProxy(ctx context.Context, args []string) error {
 
 // openProxyCA reuses the cluster's CA so that clients trust both. If its key is unavailable,
 // it creates a CA in the proxy's folder.
-func proxyAuthority(options proxyOptions) (*pki.Authority, error) {
+func openProxyCA(options proxyOptions) (*pki.CA, error) {
 	dir := filepath.Join(filepath.Dir(options.target), "pki")
 	if _, err := os.Stat(filepath.Join(dir, "ca.key")); err != nil {
 		dir = filepath.Join(options.dir, "pki")
@@ -119,7 +119,7 @@ func proxyAuthority(options proxyOptions) (*pki.Authority, error) {
 func openFolder(dir string) (discard func(), err error) {
 	if _, err := os.Stat(dir); err == nil {
 		return func() {
-			files, _ := filepath.Glob(filepath.Join(dir, "proxy*.kubeconfig")) // the pattern is sound
+			files, _ := filepath.Glob(filepath.Join(dir, "proxy*.kubeconfig")) // the pattern is valid
 			for _, file := range files {
 				os.Remove(file)
 			}

@@ -16,7 +16,7 @@ const stateFile = "cluster.json"
 // configurations refer to them.
 type state struct {
 	// Created is true if the cluster created the folder, and so should remove it.
-	Made               bool `json:"made"`
+	Created            bool `json:"made"`
 	Port               int  `json:"port"`
 	WebhookPort        int  `json:"webhookPort"`
 	WebhookServicePort int  `json:"webhookServicePort"`
@@ -26,7 +26,7 @@ type state struct {
 // folder without a state file, so that a mistyped path deletes nothing.
 func openState(dir string, keep bool) (state, error) {
 	_, err := os.Stat(dir)
-	made := errors.Is(err, fs.ErrNotExist)
+	created := errors.Is(err, fs.ErrNotExist)
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return state{}, err
 	}
@@ -40,23 +40,23 @@ func openState(dir string, keep bool) (state, error) {
 		if len(entries) > 0 {
 			return state{}, fmt.Errorf("%s is not empty and not the folder of a cluster (no %s in it): choose another", dir, stateFile)
 		}
-		return state{Made: made}, nil
+		return state{Created: created}, nil
 	case err != nil:
 		return state{}, err
 	}
-	var kept state
-	if err := json.Unmarshal(text, &kept); err != nil {
+	var saved state
+	if err := json.Unmarshal(text, &saved); err != nil {
 		return state{}, fmt.Errorf("%s: %w", stateFile, err)
 	}
 	if !keep {
-		return state{Made: kept.Made}, emptyFolder(dir)
+		return state{Created: saved.Created}, emptyFolder(dir)
 	}
-	return kept, nil
+	return saved, nil
 }
 
 // discard removes the cluster's files, and the folder if the cluster created it.
 func (s state) discard(dir string) error {
-	if s.Made {
+	if s.Created {
 		return os.RemoveAll(dir)
 	}
 	return emptyFolder(dir)

@@ -10,30 +10,30 @@ import (
 
 func TestOpenState(t *testing.T) {
 	const foreign, ours = "somebody's file", stateFile
-	kept := state{Made: true, Port: 1, WebhookPort: 2, WebhookServicePort: 3}
+	saved := state{Created: true, Port: 1, WebhookPort: 2, WebhookServicePort: 3}
 	for _, test := range []struct {
-		name   string
-		before func(t *testing.T, dir string)
-		keep   bool
-		want   state
-		fails  bool
-		left   int
+		name      string
+		setup     func(t *testing.T, dir string)
+		keep      bool
+		want      state
+		fails     bool
+		wantFiles int
 	}{
-		{name: "no folder", before: func(*testing.T, string) {}, want: state{Made: true}},
-		{name: "an empty folder", before: func(t *testing.T, dir string) { makeFiles(t, dir) }},
-		{name: "a folder of somebody", before: func(t *testing.T, dir string) { makeFiles(t, dir, foreign) }, fails: true, left: 1},
-		{name: "a folder of somebody, to keep", before: func(t *testing.T, dir string) { makeFiles(t, dir, foreign) }, keep: true, fails: true, left: 1},
-		{name: "a cluster's folder", before: func(t *testing.T, dir string) { makeFiles(t, dir, "etcd"); writeState(t, kept, dir) }, want: state{Made: true}},
-		{name: "a kept one", before: func(t *testing.T, dir string) { makeFiles(t, dir, "etcd"); writeState(t, kept, dir) }, keep: true, want: kept, left: 2},
-		{name: "a broken one", before: func(t *testing.T, dir string) { makeFiles(t, dir, ours) }, keep: true, fails: true, left: 1},
+		{name: "no folder", setup: func(*testing.T, string) {}, want: state{Created: true}},
+		{name: "an empty folder", setup: func(t *testing.T, dir string) { makeFiles(t, dir) }},
+		{name: "an unrelated folder", setup: func(t *testing.T, dir string) { makeFiles(t, dir, foreign) }, fails: true, wantFiles: 1},
+		{name: "an unrelated folder, to keep", setup: func(t *testing.T, dir string) { makeFiles(t, dir, foreign) }, keep: true, fails: true, wantFiles: 1},
+		{name: "a cluster's folder", setup: func(t *testing.T, dir string) { makeFiles(t, dir, "etcd"); writeState(t, saved, dir) }, want: state{Created: true}},
+		{name: "a kept one", setup: func(t *testing.T, dir string) { makeFiles(t, dir, "etcd"); writeState(t, saved, dir) }, keep: true, want: saved, wantFiles: 2},
+		{name: "a broken one", setup: func(t *testing.T, dir string) { makeFiles(t, dir, ours) }, keep: true, fails: true, wantFiles: 1},
 	} {
 		dir := filepath.Join(t.TempDir(), "state")
-		test.before(t, dir)
+		test.setup(t, dir)
 		got, err := openState(dir, test.keep)
 		if (err != nil) != test.fails || got != test.want {
 			t.Errorf("%s: got %+v, %v", test.name, got, err)
 		}
-		if entries, err := os.ReadDir(dir); err != nil || len(entries) != test.left {
+		if entries, err := os.ReadDir(dir); err != nil || len(entries) != test.wantFiles {
 			t.Errorf("%s: %d files left, %v", test.name, len(entries), err)
 		}
 	}
@@ -59,23 +59,23 @@ func writeState(t *testing.T, s state, dir string) {
 }
 
 func TestDiscardRemovesTheFolderOnlyIfItWasMade(t *testing.T) {
-	for _, made := range []bool{true, false} {
+	for _, created := range []bool{true, false} {
 		dir := filepath.Join(t.TempDir(), "state")
 		makeFiles(t, dir, "etcd", stateFile)
-		if err := (state{Made: made}).discard(dir); err != nil {
+		if err := (state{Created: created}).discard(dir); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := os.Stat(dir); os.IsNotExist(err) != made {
-			t.Errorf("made %t: %v", made, err)
+		if _, err := os.Stat(dir); os.IsNotExist(err) != created {
+			t.Errorf("made %t: %v", created, err)
 		}
 	}
 }
 
-func TestInputDecidesWhatHappensToTheState(t *testing.T) {
+func TestReadCommands(t *testing.T) {
 	for input, want := range map[string]bool{"": true, "discard\n": false, "discard\nkeep\n": true, "nonsense\n": true, "discard": false} {
 		var keep atomic.Bool
 		keep.Store(true)
-		followInput(strings.NewReader(input), &keep)
+		readCommands(strings.NewReader(input), &keep)
 		if keep.Load() != want {
 			t.Errorf("%q: keep is %t", input, keep.Load())
 		}
@@ -92,11 +92,11 @@ func TestUpFlags(t *testing.T) {
 	}
 }
 
-func TestProcessLives(t *testing.T) {
-	if !processLives(os.Getpid()) {
-		t.Error("this one lives")
+func TestProcessExists(t *testing.T) {
+	if !processExists(os.Getpid()) {
+		t.Error("the current process was not found")
 	}
-	if processLives(1 << 30) {
+	if processExists(1 << 30) {
 		t.Error("there is no such process")
 	}
 }

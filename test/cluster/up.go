@@ -37,7 +37,7 @@ type readyLine struct {
 	AuditLog           string `json:"auditLog,omitempty"`
 	Log                string `json:"log"`
 	Version            string `json:"version"`
-	ReadyMillis        int64  `json:"readyMillis"`
+	ReadyMs            int64  `json:"readyMillis"`
 }
 
 type upOptions struct {
@@ -79,11 +79,11 @@ func up(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	served, err := profile.Parse(options.profile)
+	apiProfile, err := profile.Parse(options.profile)
 	if err != nil {
 		return err
 	}
-	kept, err := openState(options.dir, options.keep)
+	saved, err := openState(options.dir, options.keep)
 	if err != nil {
 		return err
 	}
@@ -96,10 +96,10 @@ func up(ctx context.Context, args []string) error {
 	ctx, cancel := withLifetime(ctx, options.untilClosed, options.parent, &keep)
 	defer cancel()
 	// Write the state file first, so that a folder left by a failure can be reused.
-	if err := kept.write(options.dir); err != nil {
+	if err := saved.write(options.dir); err != nil {
 		return err
 	}
-	err = runCluster(ctx, options, served, kept, log, start)
+	err = runCluster(ctx, options, apiProfile, saved, log, start)
 	klog.Flush()
 	if err != nil && ctx.Err() == nil {
 		// Keep the folder, because its log explains the failure.
@@ -108,53 +108,53 @@ func up(ctx context.Context, args []string) error {
 	if keep.Load() {
 		return nil
 	}
-	return kept.discard(options.dir)
+	return saved.discard(options.dir)
 }
 
 // runCluster starts all components, prints the ready line, and runs until the context ends or
 // a component fails.
-func runCluster(ctx context.Context, options upOptions, served profile.Profile, kept state, log string, start time.Time) (err error) {
-	authority, err := pki.Open(filepath.Join(options.dir, "pki"))
+func runCluster(ctx context.Context, options upOptions, apiProfile profile.Profile, saved state, log string, start time.Time) (err error) {
+	ca, err := pki.Open(filepath.Join(options.dir, "pki"))
 	if err != nil {
 		return err
 	}
 	if options.port == 0 {
-		options.port = kept.Port
+		options.port = saved.Port
 	}
 	// After a restart, the previous process may still hold the port.
-	listener, err := ports.ListenLasting("127.0.0.1", options.port, 10*time.Second)
+	listener, err := ports.ListenStable("127.0.0.1", options.port, 10*time.Second)
 	if err != nil {
 		return fmt.Errorf("kube-apiserver: %w", err)
 	}
 	// Start the webhook server first, so that outgoing connections cannot take its ports.
-	hooks, err := webhook.Start(authority, kept.WebhookPort, kept.WebhookServicePort)
+	hooks, err := webhook.Start(ca, saved.WebhookPort, saved.WebhookServicePort)
 	if err != nil {
 		listener.Close()
 		return fmt.Errorf("webhook server: %w", err)
 	}
 	defer hooks.Stop()
-	plane, err := controlplane.Start(ctx, authority, listener, controlplane.Options{
-		Dir: options.dir, Profile: served, APIServerFlags: options.apiServerFlags, Audit: options.audit, Log: note})
+	plane, err := controlplane.Start(ctx, ca, listener, controlplane.Options{
+		Dir: options.dir, Profile: apiProfile, APIServerFlags: options.apiServerFlags, Audit: options.audit, Log: logf})
 	if err != nil {
 		return err
 	}
 	defer plane.Stop()
-	nodes, err := kubelet.Start(authority, plane.Client, filepath.Join(options.dir, "pods"), options.nodes)
+	nodes, err := kubelet.Start(ca, plane.Client, filepath.Join(options.dir, "pods"), options.nodes)
 	if err != nil {
 		return fmt.Errorf("kubelets: %w", err)
 	}
 	defer func() { err = errors.Join(err, nodes.Stop()) }()
-	kept.Port, kept.WebhookPort, kept.WebhookServicePort = ports.Number(listener), hooks.Port, hooks.ServicePort
-	if err := kept.write(options.dir); err != nil {
+	saved.Port, saved.WebhookPort, saved.WebhookServicePort = ports.Number(listener), hooks.Port, hooks.ServicePort
+	if err := saved.write(options.dir); err != nil {
 		return err
 	}
 	if err := plane.WaitUsable(ctx, options.nodes); err != nil {
 		return err
 	}
 	if hooks.ServiceIP == "" {
-		complain("this machine has no address beyond loopback: webhooks can be called by URL only, not through a Service")
+		printStatus("this machine has no address beyond loopback: webhooks can be called by URL only, not through a Service")
 	}
-	if err := announce(options, plane, hooks, log, start); err != nil {
+	if err := printReadyLine(options, plane, hooks, log, start); err != nil {
 		return err
 	}
 	select {
@@ -165,13 +165,13 @@ func runCluster(ctx context.Context, options upOptions, served profile.Profile, 
 	}
 }
 
-func announce(options upOptions, plane *controlplane.ControlPlane, hooks *webhook.Server, log string, start time.Time) error {
-	ca := plane.Authority.Path("ca.crt")
+func printReadyLine(options upOptions, plane *controlplane.ControlPlane, hooks *webhook.Server, log string, start time.Time) error {
+	ca := plane.CA.Path("ca.crt")
 	line := readyLine{
 		Kubeconfig: plane.Kubeconfig, TokenKubeconfig: filepath.Join(options.dir, "token.kubeconfig"),
 		Server: plane.Server, CAFile: ca, WebhookURL: hooks.URL, WebhookCA: ca,
 		WebhookServiceIP: hooks.ServiceIP, WebhookServicePort: hooks.ServicePort,
-		Log: log, Version: version.Get().GitVersion, ReadyMillis: time.Since(start).Milliseconds(),
+		Log: log, Version: version.Get().GitVersion, ReadyMs: time.Since(start).Milliseconds(),
 	}
 	if options.audit {
 		line.AuditLog = filepath.Join(options.dir, controlplane.AuditLogFile)

@@ -13,24 +13,24 @@ import (
 )
 
 // standaloneWebhook runs the webhook server without a cluster, using its own CA.
-func webhookAlone(ctx context.Context, args []string) error {
+func standaloneWebhook(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("webhook", flag.ContinueOnError)
 	dir := flags.String("dir", "webhook-state", "folder for the CA")
 	port := flags.Int("port", 0, "port (0: any free one)")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	authority, err := pki.Open(*dir)
+	ca, err := pki.Open(*dir)
 	if err != nil {
 		return err
 	}
-	server, err := webhook.Start(authority, *port, 0)
+	server, err := webhook.Start(ca, *port, 0)
 	if err != nil {
 		return err
 	}
 	defer server.Stop()
 	err = json.NewEncoder(os.Stdout).Encode(map[string]any{
-		"webhookURL": server.URL, "webhookCA": authority.Path("ca.crt"),
+		"webhookURL": server.URL, "webhookCA": ca.Path("ca.crt"),
 		"webhookServiceIP": server.ServiceIP, "webhookServicePort": server.ServicePort})
 	if err != nil {
 		return err
@@ -50,19 +50,19 @@ func webhookService(ctx context.Context, args []string) error {
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	client, err := clientFor(*kubeconfig)
+	client, err := newClient(*kubeconfig)
 	if err != nil {
 		return err
 	}
-	return webhook.MakeService(ctx, client, *namespace, *name, *address, *port)
+	return webhook.CreateService(ctx, client, *namespace, *name, *address, *port)
 }
 
-func clientFor(kubeconfig string) (kubernetes.Interface, error) {
+func newClient(kubeconfig string) (kubernetes.Interface, error) {
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	if err != nil {
 		return nil, err
 	}
-	config.QPS = -1 // what it takes to make 10,000 objects is not the client's to limit
+	config.QPS = -1 // no rate limit, since tests create 10,000 objects
 	config.ContentType = "application/vnd.kubernetes.protobuf"
 	return kubernetes.NewForConfig(config)
 }

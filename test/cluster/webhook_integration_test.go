@@ -13,7 +13,7 @@ import (
 )
 
 // checkServiceWebhook checks that a webhook called through a Service can deny a request.
-func checkServiceWebhook(t *testing.T, r *running) {
+func checkServiceWebhook(t *testing.T, r *clusterProcess) {
 	if r.WebhookServiceIP == "" {
 		t.Skip("this machine has loopback only")
 	}
@@ -42,14 +42,14 @@ func checkServiceWebhook(t *testing.T, r *running) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	number, last := 0, error(nil)
+	attempt, lastErr := 0, error(nil)
 	r.eventually("the webhook acts", func() bool {
-		number++
-		_, last = r.client.CoreV1().ConfigMaps("default").Create(ctx,
-			&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("try-", number)}}, metav1.CreateOptions{})
-		return last != nil
+		attempt++
+		_, lastErr = r.client.CoreV1().ConfigMaps("default").Create(ctx,
+			&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("try-", attempt)}}, metav1.CreateOptions{})
+		return lastErr != nil
 	})
-	if !strings.Contains(last.Error(), "denied by the test webhook") {
-		t.Errorf("the webhook was not reached: %v", last)
+	if !strings.Contains(lastErr.Error(), "denied by the test webhook") {
+		t.Errorf("the webhook was not reached: %v", lastErr)
 	}
 }

@@ -20,17 +20,17 @@ type rule struct {
 // rules is an authorizer that allows exactly the listed requests.
 type rules []rule
 
-func (all rules) Authorize(_ context.Context, asked authorizer.Attributes) (authorizer.Decision, string, error) {
-	for _, allowed := range all {
-		same := allowed.Verb == asked.GetVerb()
-		if asked.IsResourceRequest() {
-			same = same && allowed.Group == asked.GetAPIGroup() && allowed.Resource == asked.GetResource() &&
-				allowed.Subresource == asked.GetSubresource() && allowed.Namespace == asked.GetNamespace() &&
-				allowed.Name == asked.GetName()
+func (r rules) Authorize(_ context.Context, attrs authorizer.Attributes) (authorizer.Decision, string, error) {
+	for _, allowed := range r {
+		matches := allowed.Verb == attrs.GetVerb()
+		if attrs.IsResourceRequest() {
+			matches = matches && allowed.Group == attrs.GetAPIGroup() && allowed.Resource == attrs.GetResource() &&
+				allowed.Subresource == attrs.GetSubresource() && allowed.Namespace == attrs.GetNamespace() &&
+				allowed.Name == attrs.GetName()
 		} else {
-			same = same && allowed.Path == asked.GetPath()
+			matches = matches && allowed.Path == attrs.GetPath()
 		}
-		if same {
+		if matches {
 			return authorizer.DecisionAllow, "it is on the list", nil
 		}
 	}

@@ -24,8 +24,8 @@ func (n namedType) GetName() string { return n.name }
 
 // newCompiler returns a compiler that knows the policy's variables. The second result binds
 // the variables in an activation and returns a function that reports their cost.
-func compilerFor(asked question, base *environment.EnvSet, mode environment.Type) (plugincel.Compiler, func(map[string]any) func() uint64, error) {
-	if asked.Variables == nil {
+func newCompiler(req request, base *environment.EnvSet, mode environment.Type) (plugincel.Compiler, func(map[string]any) func() uint64, error) {
+	if req.Variables == nil {
 		return plugincel.NewCompiler(base), func(map[string]any) func() uint64 {
 			return func() uint64 { return 0 }
 		}, nil
@@ -35,16 +35,16 @@ func compilerFor(asked question, base *environment.EnvSet, mode environment.Type
 		return nil, nil, err
 	}
 	options := plugincel.OptionalVariableDeclarations{HasParams: true, HasAuthorizer: true}
-	for _, each := range asked.Variables {
-		composed.CompileAndStoreVariable(namedType{anyType{each.Expression}, each.Name}, options, mode)
+	for _, v := range req.Variables {
+		composed.CompileAndStoreVariable(namedType{anyType{v.Expression}, v.Name}, options, mode)
 	}
 	return composed.Compiler, func(activation map[string]any) func() uint64 {
 		composition := composed.CreateContext(context.Background())
-		known, err := cel.NewActivation(activation)
+		vars, err := cel.NewActivation(activation)
 		if err != nil {
 			panic(err)
 		}
-		activation[plugincel.VariableVarName] = composition.Variables(known)
+		activation[plugincel.VariableVarName] = composition.Variables(vars)
 		return func() uint64 { return uint64(composition.GetAndResetCost()) }
 	}, nil
 }

@@ -22,7 +22,7 @@ import (
 
 // request holds a policy expression and the values of its variables. JSON integers become int,
 // and other numbers become double.
-type question struct {
+type request struct {
 	Expr string `json:"expr"`
 	// Version is the server's compatibility version, e.g. "1.36".
 	Version string `json:"version"`
@@ -45,7 +45,7 @@ type question struct {
 	Root bool `json:"root"`
 }
 
-type answer struct {
+type response struct {
 	// Issues holds the compiler's errors, if any.
 	Issues string `json:"issues,omitempty"`
 	Type   string `json:"type,omitempty"`
@@ -60,12 +60,12 @@ func main() {
 	encoder := json.NewEncoder(out)
 	decoder := json.NewDecoder(in)
 	for decoder.More() {
-		var asked question
-		if err := decoder.Decode(&asked); err != nil {
+		var req request
+		if err := decoder.Decode(&req); err != nil {
 			fmt.Fprintf(os.Stderr, "cel: %v\n", err)
 			os.Exit(1)
 		}
-		if err := encoder.Encode(answerTo(asked)); err != nil {
+		if err := encoder.Encode(evaluate(req)); err != nil {
 			fmt.Fprintf(os.Stderr, "cel: %v\n", err)
 			os.Exit(1)
 		}
@@ -82,72 +82,59 @@ type anyType struct{ expression string }
 func (a anyType) GetExpression() string    { return a.expression }
 func (a anyType) ReturnTypes() []*cel.Type { return []*cel.Type{cel.AnyType} }
 
-// compilers caches compilers by version, because creating one is slow.
-var compilers = map[string]plugincel.Compiler{}
-
-func compilerOf(wanted string) plugincel.Compiler {
-	if known, found := compilers[wanted]; found {
-		return known
-	}
-	base := environment.MustBaseEnvSet(version.MustParseGeneric(wanted))
-	compiler := plugincel.NewCompiler(base)
-	compilers[wanted] = compiler
-	return compiler
-}
-
 // evaluate recovers from compiler panics, which some expressions cause, and reports them as
 // issues.
-func answerTo(asked question) (answered answer) {
+func evaluate(req request) (resp response) {
 	defer func() {
 		if fault := recover(); fault != nil {
-			answered = answer{Issues: fmt.Sprintf("panic: %v", fault)}
+			resp = response{Issues: fmt.Sprintf("panic: %v", fault)}
 		}
 	}()
 	mode := environment.StoredExpressions
-	if asked.New {
+	if req.New {
 		mode = environment.NewExpressions
 	}
-	wanted := asked.Version
-	if wanted == "" {
-		wanted = "1.36"
+	serverVersion := req.Version
+	if serverVersion == "" {
+		serverVersion = "1.36"
 	}
-	base := environment.MustBaseEnvSet(version.MustParseGeneric(wanted))
-	if len(asked.Schema) > 0 {
-		return answerUnderSchema(asked, base, mode)
+	base := environment.MustBaseEnvSet(version.MustParseGeneric(serverVersion))
+	if len(req.Schema) > 0 {
+		return evaluateWithSchema(req, base, mode)
 	}
-	compiler, complete, err := compilerFor(asked, base, mode)
+	compiler, bindVariables, err := newCompiler(req, base, mode)
 	if err != nil {
-		return answer{Issues: err.Error()}
+		return response{Issues: err.Error()}
 	}
-	result := compiler.CompileCELExpression(anyType{asked.Expr}, plugincel.OptionalVariableDeclarations{
+	result := compiler.CompileCELExpression(anyType{req.Expr}, plugincel.OptionalVariableDeclarations{
 		HasParams:     true,
 		HasAuthorizer: true,
-		HasPatchTypes: asked.Patch,
+		HasPatchTypes: req.Patch,
 	}, mode)
 	if result.Error != nil {
-		return answer{Issues: result.Error.Detail}
+		return response{Issues: result.Error.Detail}
 	}
-	compiled := answer{Type: result.OutputType.String()}
-	variables, err := activation(asked)
+	compiled := response{Type: result.OutputType.String()}
+	variables, err := activation(req)
 	if err != nil {
 		compiled.Error = err.Error()
 		return compiled
 	}
-	costOfVariables := complete(variables)
+	variablesCost := bindVariables(variables)
 	value, details, err := result.Program.ContextEval(context.Background(), variables)
 	if details != nil && details.ActualCost() != nil {
 		compiled.Cost = *details.ActualCost()
 	}
-	compiled.Cost += costOfVariables()
+	compiled.Cost += variablesCost()
 	if err != nil {
 		compiled.Error = err.Error()
 		return compiled
 	}
-	compiled.Value = shown(value)
+	compiled.Value = encodeValue(value)
 	return compiled
 }
 
-func activation(asked question) (map[string]any, error) {
+func activation(req request) (map[string]any, error) {
 	variables := map[string]any{}
 	for name, raw := range map[string]json.RawMessage{
 		plugincel.ObjectVarName:    asked.Object,
@@ -162,8 +149,8 @@ func activation(asked question) (map[string]any, error) {
 		}
 		variables[name] = value
 	}
-	who := &user.DefaultInfo{Name: "test"}
-	authorizer := library.NewAuthorizerVal(who, rules(asked.Allow))
+	testUser := &user.DefaultInfo{Name: "test"}
+	authorizer := library.NewAuthorizerVal(testUser, rules(req.Allow))
 	variables[plugincel.AuthorizerVarName] = authorizer
 	return variables, nil
 }

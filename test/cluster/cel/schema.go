@@ -19,14 +19,14 @@ import (
 
 // evaluateWithSchema evaluates a CRD validation rule. The schema determines the types of
 // `self` and `oldSelf`.
-func answerUnderSchema(asked question, base *environment.EnvSet, mode environment.Type) answer {
-	schema, err := structuralOf(asked.Schema)
+func evaluateWithSchema(req request, base *environment.EnvSet, mode environment.Type) response {
+	schema, err := parseStructural(req.Schema)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	declared := model.SchemaDeclType(schema, asked.Root)
+	declared := model.SchemaDeclType(schema, req.Root)
 	if declared == nil {
-		return answer{Issues: "not exposed"}
+		return response{Issues: "not exposed"}
 	}
 	scoped := declared.MaybeAssignTypeName("selfType")
 	extended, err := base.Extend(environment.VersionedOptions{
@@ -38,29 +38,29 @@ func answerUnderSchema(asked question, base *environment.EnvSet, mode environmen
 		DeclTypes: []*apiservercel.DeclType{scoped},
 	}, environment.StrictCostOpt)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
 	env, err := extended.Env(mode)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	checked, issues := env.Compile(asked.Expr)
+	checked, issues := env.Compile(req.Expr)
 	if issues != nil {
-		return answer{Issues: "compilation failed: " + issues.String()}
+		return response{Issues: "compilation failed: " + issues.String()}
 	}
 	program, err := env.Program(checked)
 	if err != nil {
-		return answer{Issues: "program instantiation failed: " + err.Error()}
+		return response{Issues: "program instantiation failed: " + err.Error()}
 	}
-	compiled := answer{Type: checked.OutputType().String()}
-	if asked.Root {
+	compiled := response{Type: checked.OutputType().String()}
+	if req.Root {
 		schema = model.WithTypeAndObjectMeta(schema)
 	}
 	activation := map[string]any{}
-	for name, raw := range map[string]json.RawMessage{"self": asked.Object, "oldSelf": asked.OldObject} {
+	for name, raw := range map[string]json.RawMessage{"self": req.Object, "oldSelf": req.OldObject} {
 		value, err := fromJSON(raw)
 		if err != nil {
-			return answer{Error: fmt.Sprintf("%s: %v", name, err)}
+			return response{Error: fmt.Sprintf("%s: %v", name, err)}
 		}
 		activation[name] = schemacel.UnstructuredToVal(value, schema)
 	}
@@ -76,11 +76,11 @@ func answerUnderSchema(asked question, base *environment.EnvSet, mode environmen
 		compiled.Error = fmt.Sprint(value)
 		return compiled
 	}
-	compiled.Value = shown(value)
+	compiled.Value = encodeValue(value)
 	return compiled
 }
 
-func structuralOf(raw json.RawMessage) (*structural.Structural, error) {
+func parseStructural(raw json.RawMessage) (*structural.Structural, error) {
 	var external v1.JSONSchemaProps
 	if err := json.Unmarshal(raw, &external); err != nil {
 		return nil, err

@@ -25,7 +25,7 @@ func fromJSON(raw json.RawMessage) (any, error) {
 }
 
 // encodeValue returns a JSON form that preserves the CEL type, e.g. {"int":"1"}.
-func shown(value ref.Val) any {
+func encodeValue(value ref.Val) any {
 	switch v := value.(type) {
 	case types.Bool:
 		return bool(v)
@@ -51,13 +51,13 @@ func shown(value ref.Val) any {
 		if !v.HasValue() {
 			return map[string]any{"optional": nil}
 		}
-		return map[string]any{"optional": []any{shown(v.GetValue())}}
+		return map[string]any{"optional": []any{encodeValue(v.GetValue())}}
 	case traits.Mapper:
 		return map[string]any{"map": entries(v)}
 	case traits.Lister:
 		list := []any{}
 		for it := v.Iterator(); it.HasNext() == types.True; {
-			list = append(list, shown(it.Next()))
+			list = append(list, encodeValue(it.Next()))
 		}
 		return map[string]any{"list": list}
 	default:
@@ -71,17 +71,17 @@ func entries(mapper traits.Mapper) []any {
 		order string
 		pair  []any
 	}
-	found := []entry{}
+	sorted := []entry{}
 	for it := mapper.Iterator(); it.HasNext() == types.True; {
 		key := it.Next()
-		pair := []any{shown(key), shown(mapper.Get(key))}
+		pair := []any{encodeValue(key), encodeValue(mapper.Get(key))}
 		order, _ := json.Marshal(pair[0])
-		found = append(found, entry{string(order), pair})
+		sorted = append(sorted, entry{string(order), pair})
 	}
-	sort.Slice(found, func(a, b int) bool { return found[a].order < found[b].order })
-	pairs := make([]any, 0, len(found))
-	for _, each := range found {
-		pairs = append(pairs, each.pair)
+	sort.Slice(sorted, func(a, b int) bool { return sorted[a].order < sorted[b].order })
+	pairs := make([]any, 0, len(sorted))
+	for _, item := range sorted {
+		pairs = append(pairs, item.pair)
 	}
 	return pairs
 }

@@ -28,7 +28,7 @@ rules: [{level: Metadata}]
 `
 
 func (c *ControlPlane) apiServerFlags(etcdURL string, port int) []string {
-	p := c.Authority.Path
+	p := c.CA.Path
 	flags := []string{
 		"--etcd-servers=" + etcdURL,
 		"--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",

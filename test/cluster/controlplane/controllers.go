@@ -14,13 +14,13 @@ import (
 var clientFlags = []string{"--leader-elect=false", "--secure-port=0", "--kube-api-qps=500", "--kube-api-burst=1000"}
 
 func (c *ControlPlane) startControllerManager() error {
-	p := c.Authority.Path
+	p := c.CA.Path
 	options, err := controlleroptions.NewKubeControllerManagerOptions()
 	if err != nil {
 		return err
 	}
-	known, off, aliases := controllermanager.KnownControllers(), controllermanager.ControllersDisabledByDefault(), controllermanager.ControllerAliases()
-	if err := parse(options.Flags(known, off, aliases), append([]string{
+	known, disabled, aliases := controllermanager.KnownControllers(), controllermanager.ControllersDisabledByDefault(), controllermanager.ControllerAliases()
+	if err := parse(options.Flags(known, disabled, aliases), append([]string{
 		"--kubeconfig=" + p("controller-manager.kubeconfig"),
 		"--service-account-private-key-file=" + p("service-account.key"), "--root-ca-file=" + p("ca.crt"),
 		"--cluster-signing-cert-file=" + p("ca.crt"), "--cluster-signing-key-file=" + p("ca.key"),
@@ -28,7 +28,7 @@ func (c *ControlPlane) startControllerManager() error {
 		return err
 	}
 	c.run("kube-controller-manager", func(ctx context.Context) error {
-		config, err := options.Config(ctx, known, off, aliases)
+		config, err := options.Config(ctx, known, disabled, aliases)
 		if err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (c *ControlPlane) startControllerManager() error {
 func (c *ControlPlane) startScheduler() error {
 	options := scheduleroptions.NewOptions()
 	if err := parse(*options.Flags, append([]string{
-		"--kubeconfig=" + c.Authority.Path("scheduler.kubeconfig"),
+		"--kubeconfig=" + c.CA.Path("scheduler.kubeconfig"),
 	}, clientFlags...)); err != nil {
 		return err
 	}

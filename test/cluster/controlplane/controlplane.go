@@ -31,7 +31,7 @@ type Options struct {
 }
 
 type ControlPlane struct {
-	Authority  *pki.Authority
+	CA         *pki.CA
 	Server     string
 	Kubeconfig string
 	Client     kubernetes.Interface
@@ -44,9 +44,9 @@ type ControlPlane struct {
 
 // Start starts all components and waits until the API server is ready. It
 // takes over the listener.
-func Start(ctx context.Context, authority *pki.Authority, listener net.Listener, options Options) (_ *ControlPlane, err error) {
+func Start(ctx context.Context, ca *pki.CA, listener net.Listener, options Options) (_ *ControlPlane, err error) {
 	c := &ControlPlane{
-		Authority: authority, options: options, Failed: make(chan error, 4),
+		CA: ca, options: options, Failed: make(chan error, 4),
 		Server:     fmt.Sprintf("https://127.0.0.1:%d", ports.Number(listener)),
 		Kubeconfig: filepath.Join(options.Dir, "admin.kubeconfig"),
 	}
@@ -56,7 +56,7 @@ func Start(ctx context.Context, authority *pki.Authority, listener net.Listener,
 			c.Stop()
 		}
 	}()
-	if err := issueCredentials(authority); err != nil {
+	if err := issueCredentials(ca); err != nil {
 		return nil, fmt.Errorf("credentials: %w", err)
 	}
 	if err := c.writeKubeconfigs(); err != nil {
@@ -116,10 +116,10 @@ func (c *ControlPlane) run(name string, component func(context.Context) error) {
 	}()
 	c.stops = append(c.stops, func() {
 		cancel()
-		began := time.Now()
+		start := time.Now()
 		select {
 		case <-done:
-			c.options.Log("%s stopped in %v", name, time.Since(began).Round(time.Millisecond))
+			c.options.Log("%s stopped in %v", name, time.Since(start).Round(time.Millisecond))
 		case <-time.After(10 * time.Second):
 			c.options.Log("%s did not stop in 10 s", name)
 		}
@@ -162,17 +162,17 @@ func (c *ControlPlane) WaitUsable(ctx context.Context, nodes int) error {
 }
 
 // Startup takes three seconds on two idle cores, and much longer on a busy machine.
-const patience = 120 * time.Second
+const startTimeout = 120 * time.Second
 
-func (c *ControlPlane) poll(ctx context.Context, complaint string, check func() error) error {
-	deadline := time.Now().Add(patience)
+func (c *ControlPlane) poll(ctx context.Context, message string, check func() error) error {
+	deadline := time.Now().Add(startTimeout)
 	for {
 		err := check()
 		if err == nil {
 			return nil
 		}
 		if time.Now().After(deadline) {
-			return fmt.Errorf("%s in %v: %w", complaint, patience, err)
+			return fmt.Errorf("%s in %v: %w", message, startTimeout, err)
 		}
 		select {
 		case <-ctx.Done():

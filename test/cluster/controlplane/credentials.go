@@ -35,7 +35,7 @@ var TokenUsers = []TokenUser{
 }
 
 // issueCredentials writes the key pairs and tokens that the components need.
-func issueCredentials(authority *pki.Authority) error {
+func issueCredentials(ca *pki.CA) error {
 	for _, id := range [][]string{
 		{"apiserver", "kube-apiserver"},
 		{adminName, "admin", "system:masters"},
@@ -46,7 +46,7 @@ func issueCredentials(authority *pki.Authority) error {
 		{"front-proxy", "front-proxy-client"},
 		{"service-account", "service-account-key"},
 	} {
-		if err := authority.Issue(id[0], id[1], id[2:]...); err != nil {
+		if err := ca.Issue(id[0], id[1], id[2:]...); err != nil {
 			return err
 		}
 	}
@@ -54,41 +54,41 @@ func issueCredentials(authority *pki.Authority) error {
 	for i, user := range TokenUsers {
 		fmt.Fprintf(&lines, "%s,%s,uid-%d,%q\n", user.Token, user.Name, i+1, user.Group)
 	}
-	return os.WriteFile(authority.Path(tokenFile), []byte(lines.String()), 0o600)
+	return os.WriteFile(ca.Path(tokenFile), []byte(lines.String()), 0o600)
 }
 
 // writeKubeconfigs writes user kubeconfigs to the state folder, and component kubeconfigs next
 // to their keys.
 func (c *ControlPlane) writeKubeconfigs() error {
 	for file, pair := range map[string]string{
-		filepath.Join(c.options.Dir, "admin.kubeconfig"):  adminName,
-		c.Authority.Path("controller-manager.kubeconfig"): "controller-manager",
-		c.Authority.Path("scheduler.kubeconfig"):          "scheduler",
+		filepath.Join(c.options.Dir, "admin.kubeconfig"): adminName,
+		c.CA.Path("controller-manager.kubeconfig"):       "controller-manager",
+		c.CA.Path("scheduler.kubeconfig"):                "scheduler",
 	} {
-		user, err := certificateUser(c.Authority, pair)
+		user, err := certificateUser(c.CA, pair)
 		if err != nil {
 			return err
 		}
-		if err := WriteKubeconfig(file, c.Server, c.Authority.Path("ca.crt"), pair, user); err != nil {
+		if err := WriteKubeconfig(file, c.Server, c.CA.Path("ca.crt"), pair, user); err != nil {
 			return err
 		}
 	}
 	for _, user := range TokenUsers {
 		file := filepath.Join(c.options.Dir, user.File+".kubeconfig")
 		auth := &clientcmdapi.AuthInfo{Token: user.Token}
-		if err := WriteKubeconfig(file, c.Server, c.Authority.Path("ca.crt"), user.Name, auth); err != nil {
+		if err := WriteKubeconfig(file, c.Server, c.CA.Path("ca.crt"), user.Name, auth); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func certificateUser(authority *pki.Authority, pair string) (*clientcmdapi.AuthInfo, error) {
-	certificate, err := os.ReadFile(authority.Path(pair + ".crt"))
+func certificateUser(ca *pki.CA, pair string) (*clientcmdapi.AuthInfo, error) {
+	certificate, err := os.ReadFile(ca.Path(pair + ".crt"))
 	if err != nil {
 		return nil, err
 	}
-	key, err := os.ReadFile(authority.Path(pair + ".key"))
+	key, err := os.ReadFile(ca.Path(pair + ".key"))
 	if err != nil {
 		return nil, err
 	}

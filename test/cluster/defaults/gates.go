@@ -11,18 +11,18 @@ import (
 )
 
 // invertedGate inverts one feature gate, ignoring dependencies between gates.
-type flipped struct {
+type invertedGate struct {
 	featuregate.FeatureGate
 	name featuregate.Feature
 }
 
-func (gates flipped) Enabled(name featuregate.Feature) bool {
+func (gates invertedGate) Enabled(name featuregate.Feature) bool {
 	return gates.FeatureGate.Enabled(name) != (name == gates.name)
 }
 
 // gatedDefaults finds the defaults that change when a feature gate is inverted, and the names
 // of those gates.
-func gatedDefaults(scheme *runtime.Scheme, roots []reflect.Type, base map[reflect.Type]probed) map[reflect.Type]map[string]string {
+func gatedDefaults(scheme *runtime.Scheme, roots []reflect.Type, base map[reflect.Type]structDefaults) map[reflect.Type]map[string]string {
 	gates := utilfeature.DefaultFeatureGate
 	defer func() { utilfeature.DefaultFeatureGate = gates }()
 	var names []string
@@ -34,10 +34,10 @@ func gatedDefaults(scheme *runtime.Scheme, roots []reflect.Type, base map[reflec
 	sort.Strings(names)
 	all := map[reflect.Type]map[string]string{}
 	for _, name := range names {
-		utilfeature.DefaultFeatureGate = flipped{gates, featuregate.Feature(name)}
-		now := probe(scheme, roots)
-		for goType := range structsOf(base, now) {
-			for field := range differing(base[goType].static, now[goType].static) {
+		utilfeature.DefaultFeatureGate = invertedGate{gates, featuregate.Feature(name)}
+		inverted := probe(scheme, roots)
+		for goType := range unionTypes(base, inverted) {
+			for field := range changedFields(base[goType].static, inverted[goType].static) {
 				if all[goType] == nil {
 					all[goType] = map[string]string{}
 				}
@@ -48,26 +48,26 @@ func gatedDefaults(scheme *runtime.Scheme, roots []reflect.Type, base map[reflec
 	return all
 }
 
-func structsOf(one, other map[reflect.Type]probed) map[reflect.Type]bool {
+func unionTypes(a, b map[reflect.Type]structDefaults) map[reflect.Type]bool {
 	all := map[reflect.Type]bool{}
-	for goType := range one {
+	for goType := range a {
 		all[goType] = true
 	}
-	for goType := range other {
+	for goType := range b {
 		all[goType] = true
 	}
 	return all
 }
 
-func differing(one, other map[string]string) map[string]bool {
+func changedFields(a, b map[string]string) map[string]bool {
 	fields := map[string]bool{}
-	for field, text := range one {
-		if other[field] != text {
+	for field, text := range a {
+		if b[field] != text {
 			fields[field] = true
 		}
 	}
-	for field, text := range other {
-		if one[field] != text {
+	for field, text := range b {
+		if a[field] != text {
 			fields[field] = true
 		}
 	}

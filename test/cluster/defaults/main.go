@@ -34,11 +34,11 @@ func run() error {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
 	for decoder.More() {
-		var asked question
-		if err := decoder.Decode(&asked); err != nil {
+		var req request
+		if err := decoder.Decode(&req); err != nil {
 			return err
 		}
-		if err := encoder.Encode(oracle.answer(asked)); err != nil {
+		if err := encoder.Encode(oracle.handle(req)); err != nil {
 			return err
 		}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // request holds an object, and optionally the version and kind to convert it to.
-type question struct {
+type request struct {
 	APIVersion string          `json:"apiVersion"`
 	Kind       string          `json:"kind"`
 	Object     json.RawMessage `json:"object"`
@@ -23,7 +23,7 @@ type target struct {
 }
 
 // response holds the object that admission sees, or the decoding error.
-type answer struct {
+type response struct {
 	Object json.RawMessage `json:"object,omitempty"`
 	Error  string          `json:"error,omitempty"`
 }
@@ -37,30 +37,30 @@ func newOracle(scheme *runtime.Scheme) oracle {
 	return oracle{scheme, serializer.NewCodecFactory(scheme)}
 }
 
-func (o oracle) answer(asked question) answer {
-	encoded, err := o.throughTheServer(asked)
+func (o oracle) handle(req request) response {
+	encoded, err := o.roundTrip(req)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	return answer{Object: bytes.TrimSpace(encoded)}
+	return response{Object: bytes.TrimSpace(encoded)}
 }
 
 // roundTrip decodes and defaults an object into the internal version, as a request handler
 // does, then converts it back, as admission does.
-func (o oracle) throughTheServer(asked question) ([]byte, error) {
-	version, err := schema.ParseGroupVersion(asked.APIVersion)
+func (o oracle) roundTrip(req request) ([]byte, error) {
+	version, err := schema.ParseGroupVersion(req.APIVersion)
 	if err != nil {
 		return nil, err
 	}
-	kind := version.WithKind(asked.Kind)
+	kind := version.WithKind(req.Kind)
 	info, _ := runtime.SerializerInfoForMediaType(o.codecs.SupportedMediaTypes(), runtime.ContentTypeJSON)
 	hub := schema.GroupVersion{Group: kind.Group, Version: runtime.APIVersionInternal}
-	object, _, err := o.codecs.DecoderToVersion(info.Serializer, hub).Decode(asked.Object, &kind, nil)
+	object, _, err := o.codecs.DecoderToVersion(info.Serializer, hub).Decode(req.Object, &kind, nil)
 	if err != nil {
 		return nil, err
 	}
-	if asked.To != nil {
-		if version, err = schema.ParseGroupVersion(asked.To.APIVersion); err != nil {
+	if req.To != nil {
+		if version, err = schema.ParseGroupVersion(req.To.APIVersion); err != nil {
 			return nil, err
 		}
 	}

@@ -9,29 +9,29 @@ import (
 )
 
 // fieldPath locates a struct within a kind.
-type place struct {
+type fieldPath struct {
 	root  reflect.Type
 	steps []field
 }
 
 // findStructPaths returns the paths of all structs in a kind. A recursive struct is visited
 // once.
-func placesOf(root reflect.Type) map[reflect.Type][]place {
-	all := map[reflect.Type][]place{}
-	var visit func(goType reflect.Type, steps []field, above map[reflect.Type]bool)
-	visit = func(goType reflect.Type, steps []field, above map[reflect.Type]bool) {
-		if above[goType] {
+func findStructPaths(root reflect.Type) map[reflect.Type][]fieldPath {
+	all := map[reflect.Type][]fieldPath{}
+	var visit func(goType reflect.Type, steps []field, ancestors map[reflect.Type]bool)
+	visit = func(goType reflect.Type, steps []field, ancestors map[reflect.Type]bool) {
+		if ancestors[goType] {
 			return
 		}
-		above[goType] = true
-		defer delete(above, goType)
-		all[goType] = append(all[goType], place{root, append([]field(nil), steps...)})
-		for _, each := range fieldsOf(goType) {
-			if schemaIn(each.goType) != nil {
+		ancestors[goType] = true
+		defer delete(ancestors, goType)
+		all[goType] = append(all[goType], fieldPath{root, append([]field(nil), steps...)})
+		for _, f := range fieldsOf(goType) {
+			if wrappedSchema(f.goType) != nil {
 				continue
 			}
-			if inner, ok := structIn(each.goType); ok {
-				visit(inner, append(steps, each), above)
+			if inner, ok := elementStruct(f.goType); ok {
+				visit(inner, append(steps, f), ancestors)
 			}
 		}
 	}
@@ -41,26 +41,26 @@ func placesOf(root reflect.Type) map[reflect.Type][]place {
 
 // defaultsAt returns, as JSON, the fields that the scheme defaults at a path of an otherwise
 // empty object.
-func defaultsAt(scheme *runtime.Scheme, at place) map[string]string {
-	object := reflect.New(at.root)
-	populate(object.Elem(), at.steps)
+func defaultsAt(scheme *runtime.Scheme, path fieldPath) map[string]string {
+	object := reflect.New(path.root)
+	populate(object.Elem(), path.steps)
 	scheme.Default(object.Interface().(runtime.Object))
-	found, ok := follow(object.Elem(), at.steps)
+	found, ok := resolve(object.Elem(), path.steps)
 	filled := map[string]string{}
 	if !ok {
 		return filled
 	}
-	for _, each := range fieldsOf(found.Type()) {
-		value := found.FieldByIndex(each.index)
+	for _, f := range fieldsOf(found.Type()) {
+		value := found.FieldByIndex(f.index)
 		// Non-pointer structs are probed at their own paths.
-		if value.IsZero() || (value.Kind() == reflect.Struct && letters[value.Type()] == "") {
+		if value.IsZero() || (value.Kind() == reflect.Struct && typeCodes[value.Type()] == "") {
 			continue
 		}
 		text, err := json.Marshal(value.Interface())
 		if err != nil {
 			panic(err)
 		}
-		filled[each.name] = string(text)
+		filled[f.name] = string(text)
 	}
 	return filled
 }
@@ -87,26 +87,26 @@ func populate(value reflect.Value, steps []field) {
 }
 
 // resolve returns the value at a path, or false if defaulting removed it.
-func follow(value reflect.Value, steps []field) (reflect.Value, bool) {
+func resolve(value reflect.Value, steps []field) (reflect.Value, bool) {
 	switch value.Kind() {
 	case reflect.Pointer:
 		if value.IsNil() {
 			return value, false
 		}
-		return follow(value.Elem(), steps)
+		return resolve(value.Elem(), steps)
 	case reflect.Slice:
 		if value.Len() == 0 {
 			return value, false
 		}
-		return follow(value.Index(0), steps)
+		return resolve(value.Index(0), steps)
 	case reflect.Map:
 		if value.Len() == 0 {
 			return value, false
 		}
-		return follow(value.MapIndex(value.MapKeys()[0]), steps)
+		return resolve(value.MapIndex(value.MapKeys()[0]), steps)
 	case reflect.Struct:
 		if len(steps) > 0 {
-			return follow(value.FieldByIndex(steps[0].index), steps[1:])
+			return resolve(value.FieldByIndex(steps[0].index), steps[1:])
 		}
 		return value, true
 	}
@@ -114,24 +114,24 @@ func follow(value reflect.Value, steps []field) (reflect.Value, bool) {
 }
 
 // structDefaults classifies the defaults of a struct's fields.
-type probed struct {
+type structDefaults struct {
 	// static defaults are the same at every path.
 	static map[string]string
 	// varied defaults depend on the struct's path.
 	varied map[string]bool
 	// timestamps default to the current time.
-	clocked map[string]bool
+	timestamps map[string]bool
 }
 
 // probe finds the defaults of all structs in the given kinds.
-func probe(scheme *runtime.Scheme, roots []reflect.Type) map[reflect.Type]probed {
+func probe(scheme *runtime.Scheme, roots []reflect.Type) map[reflect.Type]structDefaults {
 	counts := map[reflect.Type]int{}
 	values := map[reflect.Type]map[string]map[string]int{}
 	for _, root := range roots {
-		for goType, places := range placesOf(root) {
-			for _, at := range places {
+		for goType, paths := range findStructPaths(root) {
+			for _, path := range paths {
 				counts[goType]++
-				for name, text := range defaultsAt(scheme, at) {
+				for name, text := range defaultsAt(scheme, path) {
 					if values[goType] == nil {
 						values[goType] = map[string]map[string]int{}
 					}
@@ -143,15 +143,15 @@ func probe(scheme *runtime.Scheme, roots []reflect.Type) map[reflect.Type]probed
 			}
 		}
 	}
-	all := map[reflect.Type]probed{}
+	all := map[reflect.Type]structDefaults{}
 	for goType, fields := range values {
-		found := probed{map[string]string{}, map[string]bool{}, map[string]bool{}}
+		found := structDefaults{map[string]string{}, map[string]bool{}, map[string]bool{}}
 		for name, texts := range fields {
-			for text, times := range texts {
+			for text, count := range texts {
 				switch {
 				case isTime(goType, name):
-					found.clocked[name] = true
-				case times == counts[goType]:
+					found.timestamps[name] = true
+				case count == counts[goType]:
 					found.static[name] = text
 				default:
 					found.varied[name] = true
@@ -164,9 +164,9 @@ func probe(scheme *runtime.Scheme, roots []reflect.Type) map[reflect.Type]probed
 }
 
 func isTime(goType reflect.Type, name string) bool {
-	for _, each := range fieldsOf(goType) {
-		if each.name == name {
-			letter := expression(each.goType, func(reflect.Type) string { return strconv.Itoa(0) })
+	for _, f := range fieldsOf(goType) {
+		if f.name == name {
+			letter := formatType(f.goType, func(reflect.Type) string { return strconv.Itoa(0) })
 			return letter == "T" || letter == "*T" || letter == "M" || letter == "*M"
 		}
 	}

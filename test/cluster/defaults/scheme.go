@@ -50,8 +50,8 @@ func isRemoved(goType reflect.Type) bool {
 	if !ok {
 		return false
 	}
-	_, gone := removed.APILifecycleRemoved()
-	return gone <= minor
+	_, removedMinor := removed.APILifecycleRemoved()
+	return removedMinor <= minor
 }
 
 // hasMetadata leaves out options and other kinds that are never stored or reviewed.

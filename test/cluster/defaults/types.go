@@ -18,7 +18,7 @@ import (
 )
 
 // annotationTypes are stored as JSON in HorizontalPodAutoscaler annotations.
-var inAnnotations = []reflect.Type{
+var annotationTypes = []reflect.Type{
 	reflect.TypeFor[autoscalingv1.MetricSpec](),
 	reflect.TypeFor[autoscalingv1.MetricStatus](),
 	reflect.TypeFor[autoscalingv1.HorizontalPodAutoscalerCondition](),
@@ -26,7 +26,7 @@ var inAnnotations = []reflect.Type{
 }
 
 // typeCodes abbreviates the types that have custom decoders.
-var letters = map[reflect.Type]string{
+var typeCodes = map[reflect.Type]string{
 	reflect.TypeFor[metav1.Time]():                                  "T",
 	reflect.TypeFor[metav1.MicroTime]():                             "M",
 	reflect.TypeFor[metav1.Duration]():                              "D",
@@ -50,7 +50,7 @@ var (
 type field struct {
 	name string
 	// prefix lists the embedded structs that contain the field, each followed by a dot.
-	within string
+	prefix string
 	// omit is "?" for omitempty, "~" for omitzero and "=" otherwise.
 	omit   string
 	goType reflect.Type
@@ -62,21 +62,21 @@ type field struct {
 func fieldsOf(goType reflect.Type) []field {
 	var all []field
 	for i := range goType.NumField() {
-		each := goType.Field(i)
-		name, options, _ := strings.Cut(each.Tag.Get("json"), ",")
-		if name == "-" || !each.IsExported() {
+		f := goType.Field(i)
+		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if name == "-" || !f.IsExported() {
 			continue
 		}
-		if each.Anonymous && name == "" {
-			for _, inner := range fieldsOf(each.Type) {
+		if f.Anonymous && name == "" {
+			for _, inner := range fieldsOf(f.Type) {
 				inner.index = append([]int{i}, inner.index...)
-				inner.within = each.Name + "." + inner.within
+				inner.prefix = f.Name + "." + inner.prefix
 				all = append(all, inner)
 			}
 			continue
 		}
 		if name == "" {
-			name = each.Name
+			name = f.Name
 		}
 		omit := "="
 		if strings.Contains(options, "omitzero") {
@@ -84,33 +84,33 @@ func fieldsOf(goType reflect.Type) []field {
 		} else if strings.Contains(options, "omitempty") {
 			omit = "?"
 		}
-		all = append(all, field{name, "", omit, each.Type, []int{i}})
+		all = append(all, field{name, "", omit, f.Type, []int{i}})
 	}
 	return all
 }
 
 // formatType encodes a type as a string. The name function supplies the names of structs.
-func expression(goType reflect.Type, name func(reflect.Type) string) string {
-	if letter, ok := letters[goType]; ok {
-		return letter
+func formatType(goType reflect.Type, name func(reflect.Type) string) string {
+	if code, ok := typeCodes[goType]; ok {
+		return code
 	}
 	switch goType.Kind() {
 	case reflect.Pointer:
-		return "*" + expression(goType.Elem(), name)
+		return "*" + formatType(goType.Elem(), name)
 	case reflect.Slice:
 		if goType.Elem().Kind() == reflect.Uint8 {
 			return "y"
 		}
-		return "[" + expression(goType.Elem(), name)
+		return "[" + formatType(goType.Elem(), name)
 	case reflect.Map:
-		return "{" + expression(goType.Elem(), name)
+		return "{" + formatType(goType.Elem(), name)
 	}
 	if reflect.PointerTo(goType).Implements(decodesJSON) || reflect.PointerTo(goType).Implements(decodesText) {
 		panic(fmt.Sprintf("%s decodes itself and has no letter", goType))
 	}
 	switch goType.Kind() {
 	case reflect.String:
-		return "s" + namedText(goType)
+		return "s" + stringTypeSuffix(goType)
 	case reflect.Bool:
 		return "b"
 	case reflect.Int32:
@@ -129,7 +129,7 @@ func expression(goType reflect.Type, name func(reflect.Type) string) string {
 
 // stringTypeSuffix returns the name of a named string type as messages show it. A package that
 // is an API version is omitted.
-func namedText(goType reflect.Type) string {
+func stringTypeSuffix(goType reflect.Type) string {
 	if goType.Name() == "string" {
 		return ""
 	}
@@ -140,16 +140,16 @@ func namedText(goType reflect.Type) string {
 }
 
 // elementStruct unwraps pointers, lists and maps until it finds a struct.
-func structIn(goType reflect.Type) (reflect.Type, bool) {
-	if embedded := schemaIn(goType); embedded != nil {
+func elementStruct(goType reflect.Type) (reflect.Type, bool) {
+	if embedded := wrappedSchema(goType); embedded != nil {
 		return embedded, true
 	}
-	if _, ok := letters[goType]; ok {
+	if _, ok := typeCodes[goType]; ok {
 		return nil, false
 	}
 	switch goType.Kind() {
 	case reflect.Pointer, reflect.Slice, reflect.Map:
-		return structIn(goType.Elem())
+		return elementStruct(goType.Elem())
 	case reflect.Struct:
 		return goType, true
 	}
@@ -158,14 +158,14 @@ func structIn(goType reflect.Type) (reflect.Type, bool) {
 
 // wrappedSchema returns JSONSchemaProps for the JSONSchemaPropsOr* union types, and nil
 // otherwise.
-func schemaIn(goType reflect.Type) reflect.Type {
-	if letter := letters[goType]; letter == "A" || letter == "B" || letter == "C" {
+func wrappedSchema(goType reflect.Type) reflect.Type {
+	if code := typeCodes[goType]; code == "A" || code == "B" || code == "C" {
 		return reflect.TypeFor[apiextensionsv1.JSONSchemaProps]()
 	}
 	return nil
 }
 
-func structsFrom(roots []reflect.Type) []reflect.Type {
+func reachableStructs(roots []reflect.Type) []reflect.Type {
 	seen := map[reflect.Type]bool{}
 	var all []reflect.Type
 	var visit func(reflect.Type)
@@ -175,8 +175,8 @@ func structsFrom(roots []reflect.Type) []reflect.Type {
 		}
 		seen[goType] = true
 		all = append(all, goType)
-		for _, each := range fieldsOf(goType) {
-			if inner, ok := structIn(each.goType); ok {
+		for _, f := range fieldsOf(goType) {
+			if inner, ok := elementStruct(f.goType); ok {
 				visit(inner)
 			}
 		}

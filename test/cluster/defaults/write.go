@@ -24,7 +24,7 @@ type document struct {
 	// Varied lists fields whose default depends on the struct's path.
 	Varied map[string]string `json:"varied"`
 	// Timestamps lists fields that default to the current time.
-	Clocked map[string]string `json:"clocked"`
+	Timestamps map[string]string `json:"clocked"`
 	// Gated are fields whose default depends on a feature gate, with the gates.
 	Gated map[string]map[string]string `json:"gated"`
 }
@@ -40,78 +40,78 @@ func writeTypes(scheme *runtime.Scheme, out io.Writer) error {
 			roots = append(roots, goType)
 		}
 	}
-	all := structsFrom(append(roots, inAnnotations...))
-	found := probe(scheme, roots)
-	gates := gatedDefaults(scheme, roots, found)
-	names := namesOf(all, found)
+	all := reachableStructs(append(roots, annotationTypes...))
+	probed := probe(scheme, roots)
+	gates := gatedDefaults(scheme, roots, probed)
+	names := assignNames(all, probed)
 	name := func(goType reflect.Type) string { return names[goType] }
 
-	made := document{
+	doc := document{
 		Version: version.Get().GitVersion, Kinds: map[string]string{}, Types: map[string]string{},
 		Defaults: map[string]map[string]json.RawMessage{}, Varied: map[string]string{},
-		Clocked: map[string]string{}, Gated: map[string]map[string]string{},
+		Timestamps: map[string]string{}, Gated: map[string]map[string]string{},
 	}
 	for _, kind := range kinds {
 		text := kind.Kind
-		if called := name(known[kind]); called != text {
-			text += "=" + called
+		if structName := name(known[kind]); structName != text {
+			text += "=" + structName
 		}
 		group := kind.GroupVersion().String()
-		made.Kinds[group] = strings.TrimSpace(made.Kinds[group] + " " + text)
+		doc.Kinds[group] = strings.TrimSpace(doc.Kinds[group] + " " + text)
 	}
 	for _, goType := range all {
-		made.Types[name(goType)] = structText(goType, name)
-		made.addDefaults(name(goType), found[goType], gates[goType])
+		doc.Types[name(goType)] = formatStruct(goType, name)
+		doc.addDefaults(name(goType), probed[goType], gates[goType])
 	}
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", " ")
-	return encoder.Encode(made)
+	return encoder.Encode(doc)
 }
 
-func (made *document) addDefaults(name string, found probed, gates map[string]string) {
-	if len(found.static) > 0 {
-		made.Defaults[name] = map[string]json.RawMessage{}
-		for field, text := range found.static {
-			made.Defaults[name][field] = json.RawMessage(text)
+func (doc *document) addDefaults(name string, probed structDefaults, gates map[string]string) {
+	if len(probed.static) > 0 {
+		doc.Defaults[name] = map[string]json.RawMessage{}
+		for field, text := range probed.static {
+			doc.Defaults[name][field] = json.RawMessage(text)
 		}
 	}
-	if len(found.varied) > 0 {
-		made.Varied[name] = strings.Join(sorted(found.varied), " ")
+	if len(probed.varied) > 0 {
+		doc.Varied[name] = strings.Join(sorted(probed.varied), " ")
 	}
-	if len(found.clocked) > 0 {
-		made.Clocked[name] = strings.Join(sorted(found.clocked), " ")
+	if len(probed.timestamps) > 0 {
+		doc.Timestamps[name] = strings.Join(sorted(probed.timestamps), " ")
 	}
 	if len(gates) > 0 {
-		made.Gated[name] = gates
+		doc.Gated[name] = gates
 	}
 }
 
 func sorted[V any](set map[string]V) []string {
 	var all []string
-	for each := range set {
-		all = append(all, each)
+	for item := range set {
+		all = append(all, item)
 	}
 	sort.Strings(all)
 	return all
 }
 
-func structText(goType reflect.Type, name func(reflect.Type) string) string {
+func formatStruct(goType reflect.Type, name func(reflect.Type) string) string {
 	var all []string
-	for _, each := range fieldsOf(goType) {
-		text := expression(each.goType, name)
+	for _, item := range fieldsOf(goType) {
+		text := formatType(item.goType, name)
 		// node.k8s.io is the only group whose resource lists are not defaulted.
 		if text == "L" && strings.HasPrefix(goType.PkgPath(), "k8s.io/api/node/") {
 			text = "{Q"
 		}
-		all = append(all, each.within+each.name+each.omit+text)
+		all = append(all, item.prefix+item.name+item.omit+text)
 	}
 	return strings.Join(all, " ")
 }
 
 // assignNames gives one name to structs that are identical across versions. It is the Go type
 // name, plus the package if that is ambiguous.
-func namesOf(all []reflect.Type, found map[reflect.Type]probed) map[reflect.Type]string {
+func assignNames(all []reflect.Type, probed map[reflect.Type]structDefaults) map[reflect.Type]string {
 	class := map[reflect.Type]string{}
 	for _, goType := range all {
 		class[goType] = goType.Name()
@@ -119,15 +119,17 @@ func namesOf(all []reflect.Type, found map[reflect.Type]probed) map[reflect.Type
 	for before := 0; ; {
 		signatures := map[string][]reflect.Type{}
 		for _, goType := range all {
-			defaults, _ := json.Marshal([]any{found[goType].static, found[goType].varied, found[goType].clocked})
+			defaults, _ := json.Marshal([]any{probed[goType].static, probed[goType].varied, probed[goType].timestamps})
 			text := goType.Name() + "\n" + string(defaults) + "\n" +
-				structText(goType, func(inner reflect.Type) string { return class[inner] })
+				formatStruct(goType, func(inner reflect.Type) string { return class[inner] })
 			signatures[text] = append(signatures[text], goType)
 		}
-		for _, same := range signatures {
-			sort.Slice(same, func(i, j int) bool { return same[i].String()+same[i].PkgPath() < same[j].String()+same[j].PkgPath() })
-			for _, goType := range same {
-				class[goType] = same[0].PkgPath() + "." + same[0].Name()
+		for _, group := range signatures {
+			sort.Slice(group, func(i, j int) bool {
+				return group[i].String()+group[i].PkgPath() < group[j].String()+group[j].PkgPath()
+			})
+			for _, goType := range group {
+				class[goType] = group[0].PkgPath() + "." + group[0].Name()
 			}
 		}
 		if len(signatures) == before {
@@ -135,10 +137,10 @@ func namesOf(all []reflect.Type, found map[reflect.Type]probed) map[reflect.Type
 		}
 		before = len(signatures)
 	}
-	return shortened(all, class)
+	return shortenNames(all, class)
 }
 
-func shortened(all []reflect.Type, class map[reflect.Type]string) map[reflect.Type]string {
+func shortenNames(all []reflect.Type, class map[reflect.Type]string) map[reflect.Type]string {
 	classes := map[string]map[string]bool{}
 	for _, goType := range all {
 		if classes[goType.Name()] == nil {

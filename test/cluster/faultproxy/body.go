@@ -17,23 +17,23 @@ var errBroken = errors.New("broken by a fault")
 
 // watchBody forwards a watch response, one event per line, until a fault triggers.
 type watchBody struct {
-	ctx      context.Context
-	upstream io.ReadCloser
-	lines    chan []byte
-	upErr    error // why the lines ended; read after they have
-	faults   chan *Fault
-	breakOff func(Action) // breaks the connection as a cut or a reset does
+	ctx         context.Context
+	upstream    io.ReadCloser
+	lines       chan []byte
+	upstreamErr error // valid after lines is closed
+	faults      chan *Fault
+	disconnect  func(Action) // breaks the connection as a cut or a reset does
 
-	fault   *Fault
-	seen    int
-	pending bytes.Buffer
-	ended   error // given after what is pending
-	onClose func()
-	closing sync.Once
+	fault    *Fault
+	seen     int
+	pending  bytes.Buffer
+	finalErr error // returned after pending is drained
+	onClose  func()
+	closing  sync.Once
 }
 
-func newWatchBody(ctx context.Context, upstream io.ReadCloser, fault *Fault, breakOff func(Action)) *watchBody {
-	b := &watchBody{ctx: ctx, upstream: upstream, fault: fault, breakOff: breakOff,
+func newWatchBody(ctx context.Context, upstream io.ReadCloser, fault *Fault, disconnect func(Action)) *watchBody {
+	b := &watchBody{ctx: ctx, upstream: upstream, fault: fault, disconnect: disconnect,
 		lines: make(chan []byte), faults: make(chan *Fault, 1), onClose: func() {}}
 	go b.readLines()
 	return b
@@ -48,12 +48,12 @@ func (b *watchBody) readLines() {
 			select {
 			case b.lines <- line:
 			case <-b.ctx.Done():
-				b.upErr = b.ctx.Err()
+				b.upstreamErr = b.ctx.Err()
 				return
 			}
 		}
 		if err != nil {
-			b.upErr = err
+			b.upstreamErr = err
 			return
 		}
 	}
@@ -70,28 +70,28 @@ func (b *watchBody) interrupt(f *Fault) bool {
 }
 
 func (b *watchBody) Read(p []byte) (int, error) {
-	for b.pending.Len() == 0 && b.ended == nil {
+	for b.pending.Len() == 0 && b.finalErr == nil {
 		b.next()
 	}
 	if b.pending.Len() > 0 {
 		return b.pending.Read(p)
 	}
-	return 0, b.ended
+	return 0, b.finalErr
 }
 
 // next waits for a line, a fault or the end.
 func (b *watchBody) next() {
 	if b.fault != nil && b.seen >= b.fault.AfterEvents && b.fault.Action != Truncate {
-		b.act(nil)
+		b.inject(nil)
 		return
 	}
 	select {
 	case line, ok := <-b.lines:
 		switch {
 		case !ok:
-			b.ended = b.upErr
+			b.finalErr = b.upstreamErr
 		case b.fault != nil && b.seen >= b.fault.AfterEvents:
-			b.act(line)
+			b.inject(line)
 		default:
 			b.seen++
 			b.pending.Write(line)
@@ -99,32 +99,32 @@ func (b *watchBody) next() {
 	case f := <-b.faults:
 		b.fault, b.seen = f, 0
 	case <-b.ctx.Done():
-		b.ended = b.ctx.Err()
+		b.finalErr = b.ctx.Err()
 	}
 }
 
 // inject applies the current fault. Only Truncate uses line.
-func (b *watchBody) act(line []byte) {
+func (b *watchBody) inject(line []byte) {
 	f := b.fault
 	b.fault = nil
 	switch f.Action {
 	case GoneEvent, ErrorEvent:
 		b.pending.WriteString(errorEvent(f.Code))
-		b.ended = io.EOF
+		b.finalErr = io.EOF
 	case Malformed:
 		b.pending.WriteString(malformedLine)
 	case Truncate:
 		b.pending.Write(line[:len(line)/2])
-		b.ended = io.EOF
+		b.finalErr = io.EOF
 	case Stall:
 		select {
 		case <-f.released:
 		case <-b.ctx.Done():
-			b.ended = b.ctx.Err()
+			b.finalErr = b.ctx.Err()
 		}
 	default:
-		b.breakOff(f.Action)
-		b.ended = errBroken
+		b.disconnect(f.Action)
+		b.finalErr = errBroken
 	}
 }
 

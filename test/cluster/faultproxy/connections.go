@@ -7,93 +7,93 @@ import (
 
 // connTracker tracks client connections so that they can be cut or stalled. It works below
 // TLS, so a stall looks like a dead link: even pings get no response.
-type gate struct {
+type connTracker struct {
 	mu    sync.Mutex
-	open  map[*gatedConn]struct{}
+	open  map[*trackedConn]struct{}
 	total int
 	// flowing is closed while nothing is stalled.
 	flowing chan struct{}
 }
 
-func newGate() *gate {
+func newConnTracker() *connTracker {
 	flowing := make(chan struct{})
 	close(flowing)
-	return &gate{open: map[*gatedConn]struct{}{}, flowing: flowing}
+	return &connTracker{open: map[*trackedConn]struct{}{}, flowing: flowing}
 }
 
-func (g *gate) stall() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
+func (t *connTracker) stall() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	select {
-	case <-g.flowing:
-		g.flowing = make(chan struct{})
+	case <-t.flowing:
+		t.flowing = make(chan struct{})
 	default: // stalled already
 	}
 }
 
-func (g *gate) resume() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
+func (t *connTracker) resume() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	select {
-	case <-g.flowing:
+	case <-t.flowing:
 	default:
-		close(g.flowing)
+		close(t.flowing)
 	}
 }
 
 // cut closes all open connections and returns their number.
-func (g *gate) cut() int {
-	g.mu.Lock()
-	conns := make([]*gatedConn, 0, len(g.open))
-	for conn := range g.open {
+func (t *connTracker) cut() int {
+	t.mu.Lock()
+	conns := make([]*trackedConn, 0, len(t.open))
+	for conn := range t.open {
 		conns = append(conns, conn)
 	}
-	g.mu.Unlock()
+	t.mu.Unlock()
 	for _, conn := range conns {
 		conn.Close()
 	}
 	return len(conns)
 }
 
-func (g *gate) counts() (open, total int) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return len(g.open), g.total
+func (t *connTracker) counts() (open, total int) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return len(t.open), t.total
 }
 
-func (g *gate) flow() <-chan struct{} {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.flowing
+func (t *connTracker) flow() <-chan struct{} {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.flowing
 }
 
 // trackedListener registers every accepted connection with the tracker.
-type gatedListener struct {
+type trackedListener struct {
 	net.Listener
-	gate *gate
+	tracker *connTracker
 }
 
-func (l gatedListener) Accept() (net.Conn, error) {
+func (l trackedListener) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
-	gated := &gatedConn{Conn: conn, gate: l.gate, closed: make(chan struct{})}
-	l.gate.mu.Lock()
-	defer l.gate.mu.Unlock()
-	l.gate.open[gated] = struct{}{}
-	l.gate.total++
-	return gated, nil
+	tracked := &trackedConn{Conn: conn, tracker: l.tracker, closed: make(chan struct{})}
+	l.tracker.mu.Lock()
+	defer l.tracker.mu.Unlock()
+	l.tracker.open[tracked] = struct{}{}
+	l.tracker.total++
+	return tracked, nil
 }
 
-type gatedConn struct {
+type trackedConn struct {
 	net.Conn
-	gate   *gate
-	once   sync.Once
-	closed chan struct{}
+	tracker *connTracker
+	once    sync.Once
+	closed  chan struct{}
 }
 
-func (c *gatedConn) Read(b []byte) (int, error) {
+func (c *trackedConn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if err == nil {
 		err = c.wait()
@@ -101,34 +101,34 @@ func (c *gatedConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-func (c *gatedConn) Write(b []byte) (int, error) {
+func (c *trackedConn) Write(b []byte) (int, error) {
 	if err := c.wait(); err != nil {
 		return 0, err
 	}
 	return c.Conn.Write(b)
 }
 
-func (c *gatedConn) wait() error {
+func (c *trackedConn) wait() error {
 	select {
-	case <-c.gate.flow():
+	case <-c.tracker.flow():
 		return nil
 	case <-c.closed:
 		return net.ErrClosed
 	}
 }
 
-func (c *gatedConn) Close() error {
+func (c *trackedConn) Close() error {
 	c.once.Do(func() {
 		close(c.closed)
-		c.gate.mu.Lock()
-		delete(c.gate.open, c)
-		c.gate.mu.Unlock()
+		c.tracker.mu.Lock()
+		delete(c.tracker.open, c)
+		c.tracker.mu.Unlock()
 	})
 	return c.Conn.Close()
 }
 
 // reset closes the connection with a TCP reset.
-func (c *gatedConn) reset() {
+func (c *trackedConn) reset() {
 	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		_ = tcp.SetLinger(0) // fails only on a closed connection
 	}

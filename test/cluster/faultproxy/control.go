@@ -38,7 +38,7 @@ func (p *Proxy) Control() http.Handler {
 		if text := r.URL.Query().Get("id"); text != "" {
 			var err error
 			if id, err = strconv.Atoi(text); err != nil {
-				http.Error(w, "id is no number", http.StatusBadRequest)
+				http.Error(w, "id is not a number", http.StatusBadRequest)
 				return
 			}
 		}
@@ -46,14 +46,14 @@ func (p *Proxy) Control() http.Handler {
 		writeJSON(w, struct{}{})
 	})
 	mux.HandleFunc("POST /cut", func(w http.ResponseWriter, _ *http.Request) {
-		writeJSON(w, map[string]int{"connections": p.gate.cut()})
+		writeJSON(w, map[string]int{"connections": p.tracker.cut()})
 	})
 	mux.HandleFunc("POST /stall", func(w http.ResponseWriter, _ *http.Request) {
-		p.gate.stall()
+		p.tracker.stall()
 		writeJSON(w, struct{}{})
 	})
 	mux.HandleFunc("POST /resume", func(w http.ResponseWriter, _ *http.Request) {
-		p.gate.resume()
+		p.tracker.resume()
 		writeJSON(w, struct{}{})
 	})
 	mux.HandleFunc("GET /stats", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, p.stats()) })
@@ -79,7 +79,7 @@ func (p *Proxy) serveAddFault(w http.ResponseWriter, r *http.Request) {
 func (p *Proxy) stats() Stats {
 	watches := p.rules.watchPaths()
 	s := Stats{OpenWatches: len(watches), Watches: watches, Faults: p.rules.list()}
-	s.Connections.Open, s.Connections.Total = p.gate.counts()
+	s.Connections.Open, s.Connections.Total = p.tracker.counts()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	s.Requests = maps.Clone(p.requests)

@@ -54,7 +54,7 @@ type Fault struct {
 	// Code is the HTTP status, or the code of an error event.
 	Code              int `json:"status,omitempty"`
 	RetryAfterSeconds int `json:"retryAfterSeconds,omitempty"`
-	DelayMillis       int `json:"delayMillis,omitempty"`
+	DelayMs           int `json:"delayMillis,omitempty"`
 	AfterEvents       int `json:"afterEvents,omitempty"`
 	// Count limits the number of affected requests. Zero means no limit.
 	Count int `json:"count,omitempty"`
@@ -78,9 +78,9 @@ func (f *Fault) prepare() error {
 	f.path, f.released = path, make(chan struct{})
 	switch {
 	case f.Action == Status && (f.Code < 400 || f.Code > 599):
-		return fmt.Errorf("action status wants a status from 400 to 599, not %d", f.Code)
-	case f.Action == Delay && f.DelayMillis <= 0:
-		return fmt.Errorf("action delay wants delayMillis")
+		return fmt.Errorf("action status requires a status from 400 to 599, not %d", f.Code)
+	case f.Action == Delay && f.DelayMs <= 0:
+		return fmt.Errorf("action delay requires delayMillis")
 	case f.Action == GoneEvent:
 		f.Code = http.StatusGone
 	case f.Action == ErrorEvent && f.Code == 0:
@@ -89,7 +89,7 @@ func (f *Fault) prepare() error {
 	return nil
 }
 
-func (f *Fault) meets(r *http.Request) bool {
+func (f *Fault) matches(r *http.Request) bool {
 	watch := isWatch(r)
 	if (f.Action == GoneEvent || f.Action == ErrorEvent) && !watch {
 		return false
@@ -103,10 +103,10 @@ func (f *Fault) meets(r *http.Request) bool {
 	return f.path.MatchString(r.URL.RequestURI())
 }
 
-func (f *Fault) isSpent() bool { return f.Count > 0 && f.Hits >= f.Count }
+func (f *Fault) isExhausted() bool { return f.Count > 0 && f.Hits >= f.Count }
 
 // affectsBody reports whether the fault forwards the request and alters the response.
-func (f *Fault) actsInBody(watch bool) bool {
+func (f *Fault) affectsBody(watch bool) bool {
 	switch f.Action {
 	case Delay, Status:
 		return false
@@ -116,7 +116,7 @@ func (f *Fault) actsInBody(watch bool) bool {
 	return watch
 }
 
-func (f *Fault) delay() time.Duration { return time.Duration(f.DelayMillis) * time.Millisecond }
+func (f *Fault) delay() time.Duration { return time.Duration(f.DelayMs) * time.Millisecond }
 
 // isWatch recognizes both the query parameter and the deprecated /watch/ path.
 func isWatch(r *http.Request) bool {

@@ -19,7 +19,7 @@ import (
 
 type Proxy struct {
 	rules   *rules
-	gate    *gate
+	tracker *connTracker
 	forward *httputil.ReverseProxy
 	server  *http.Server
 
@@ -33,15 +33,15 @@ type faultKey struct{}
 
 // New returns a proxy to target, which it verifies with tlsConfig. The client's bearer token
 // is forwarded.
-func New(target *url.URL, trust *tls.Config) *Proxy {
-	p := &Proxy{rules: newRules(), gate: newGate(), requests: map[string]int{}}
-	silent := log.New(io.Discard, "", 0) // broken connections are its trade
+func New(target *url.URL, tlsConfig *tls.Config) *Proxy {
+	p := &Proxy{rules: newRules(), tracker: newConnTracker(), requests: map[string]int{}}
+	silent := log.New(io.Discard, "", 0) // broken connections are expected
 	p.forward = &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) },
 		// Each watch gets its own upstream connection, so closing one does not affect the others.
-		Transport:      &http.Transport{TLSClientConfig: trust, MaxIdleConnsPerHost: 64, DisableCompression: true},
-		FlushInterval:  -1, // an event is sent on when it comes
-		ModifyResponse: p.changeResponse,
+		Transport:      &http.Transport{TLSClientConfig: tlsConfig, MaxIdleConnsPerHost: 64, DisableCompression: true},
+		FlushInterval:  -1, // flush each event immediately
+		ModifyResponse: p.modifyResponse,
 		ErrorLog:       silent,
 	}
 	p.server = &http.Server{Handler: p, ErrorLog: silent,
@@ -54,14 +54,14 @@ func New(target *url.URL, trust *tls.Config) *Proxy {
 // Serve serves TLS, with HTTP/2 for clients that want it, until Close.
 func (p *Proxy) Serve(listener net.Listener, config *tls.Config) error {
 	p.server.TLSConfig = config
-	return p.server.ServeTLS(gatedListener{listener, p.gate}, "", "")
+	return p.server.ServeTLS(trackedListener{listener, p.tracker}, "", "")
 }
 
 // Close ends all connections.
 func (p *Proxy) Close() error {
 	err := p.server.Close()
-	p.gate.resume()
-	p.gate.cut() // upgraded ones are not the server's any more
+	p.tracker.resume()
+	p.tracker.cut() // the server does not track upgraded connections
 	return err
 }
 
@@ -69,24 +69,24 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	p.requests[r.URL.Path]++
 	p.mu.Unlock()
-	f := p.rules.take(r)
-	if f == nil || f.actsInBody(isWatch(r)) {
-		p.pass(w, r, f)
+	f := p.rules.match(r)
+	if f == nil || f.affectsBody(isWatch(r)) {
+		p.forwardRequest(w, r, f)
 		return
 	}
 	switch f.Action {
 	case Status:
-		answerStatus(w, f)
+		writeStatus(w, f)
 	case Delay:
 		if wait(r.Context(), time.After(f.delay())) {
-			p.pass(w, r, nil)
+			p.forwardRequest(w, r, nil)
 		}
 	case Stall:
 		if wait(r.Context(), f.released) {
-			p.pass(w, r, nil)
+			p.forwardRequest(w, r, nil)
 		}
 	default:
-		breakOff(r.Context(), f.Action)
+		disconnect(r.Context(), f.Action)
 		panic(http.ErrAbortHandler)
 	}
 }
@@ -100,7 +100,7 @@ func wait[T any](ctx context.Context, until <-chan T) bool {
 	}
 }
 
-func answerStatus(w http.ResponseWriter, f *Fault) {
+func writeStatus(w http.ResponseWriter, f *Fault) {
 	w.Header().Set("Content-Type", "application/json")
 	if f.RetryAfterSeconds > 0 {
 		w.Header().Set("Retry-After", strconv.Itoa(f.RetryAfterSeconds))
@@ -109,7 +109,7 @@ func answerStatus(w http.ResponseWriter, f *Fault) {
 	_, _ = io.WriteString(w, toJSON(statusObject(f.Code, f.RetryAfterSeconds))) // the client may be gone
 }
 
-func (p *Proxy) pass(w http.ResponseWriter, r *http.Request, f *Fault) {
+func (p *Proxy) forwardRequest(w http.ResponseWriter, r *http.Request, f *Fault) {
 	r = r.WithContext(context.WithValue(r.Context(), faultKey{}, f))
 	if f != nil || isWatch(r) {
 		// A compressed body has no lines.
@@ -120,7 +120,7 @@ func (p *Proxy) pass(w http.ResponseWriter, r *http.Request, f *Fault) {
 
 // modifyResponse injects the fault into the body. Watches are always wrapped, because a fault
 // may be added while they are open.
-func (p *Proxy) changeResponse(response *http.Response) error {
+func (p *Proxy) modifyResponse(response *http.Response) error {
 	request := response.Request
 	ctx := request.Context()
 	f, _ := ctx.Value(faultKey{}).(*Fault)
@@ -128,7 +128,7 @@ func (p *Proxy) changeResponse(response *http.Response) error {
 	switch {
 	case response.StatusCode != http.StatusOK:
 	case isWatch(request) && isJSON:
-		body := newWatchBody(ctx, response.Body, f, func(action Action) { breakOff(ctx, action) })
+		body := newWatchBody(ctx, response.Body, f, func(action Action) { disconnect(ctx, action) })
 		body.onClose = func() { p.rules.closeWatch(body) }
 		p.rules.openWatch(body, request)
 		response.Body = body
@@ -141,17 +141,17 @@ func (p *Proxy) changeResponse(response *http.Response) error {
 }
 
 // disconnect closes the request's connection.
-func breakOff(ctx context.Context, action Action) {
+func disconnect(ctx context.Context, action Action) {
 	conn, _ := ctx.Value(connKey{}).(net.Conn)
 	if secure, ok := conn.(*tls.Conn); ok {
 		conn = secure.NetConn()
 	}
-	gated, ok := conn.(*gatedConn)
+	tracked, ok := conn.(*gatedConn)
 	switch {
 	case !ok:
 	case action == Reset:
-		gated.reset()
+		tracked.reset()
 	default:
-		gated.Close()
+		tracked.Close()
 	}
 }

@@ -51,7 +51,7 @@ func upstream(t *testing.T) *httptest.Server {
 }
 
 // fixture holds a proxy to the fake server, and a client.
-type bench struct {
+type fixture struct {
 	t       *testing.T
 	proxy   *Proxy
 	url     string
@@ -59,14 +59,14 @@ type bench struct {
 	control *httptest.Server
 }
 
-func newBench(t *testing.T, http2 bool) *bench {
+func newFixture(t *testing.T, http2 bool) *fixture {
 	t.Helper()
 	target := upstream(t)
 	address, err := url.Parse(target.URL)
 	if err != nil {
 		t.Fatal(err)
 	}
-	authority, err := pki.Open(t.TempDir())
+	ca, err := pki.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,38 +75,38 @@ func newBench(t *testing.T, http2 bool) *bench {
 	if err != nil {
 		t.Fatal(err)
 	}
-	go proxy.Serve(listener, authority.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1)))
+	go proxy.Serve(listener, ca.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1)))
 	control := httptest.NewServer(proxy.Control())
-	b := &bench{t: t, proxy: proxy, url: "https://" + listener.Addr().String(), control: control,
+	f := &fixture{t: t, proxy: proxy, url: "https://" + listener.Addr().String(), control: control,
 		client: &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{
-			TLSClientConfig: &tls.Config{RootCAs: authority.Pool()}, ForceAttemptHTTP2: http2}}}
+			TLSClientConfig: &tls.Config{RootCAs: ca.Pool()}, ForceAttemptHTTP2: http2}}}
 	t.Cleanup(func() {
-		b.client.CloseIdleConnections()
+		f.client.CloseIdleConnections()
 		control.Close()
 		proxy.Close()
 	})
-	return b
+	return f
 }
 
-func (b *bench) command(method, path, body string) string {
-	b.t.Helper()
-	request, err := http.NewRequest(method, b.control.URL+path, strings.NewReader(body))
+func (f *fixture) command(method, path, body string) string {
+	f.t.Helper()
+	request, err := http.NewRequest(method, f.control.URL+path, strings.NewReader(body))
 	if err != nil {
-		b.t.Fatal(err)
+		f.t.Fatal(err)
 	}
-	answer, err := http.DefaultClient.Do(request)
+	resp, err := http.DefaultClient.Do(request)
 	if err != nil {
-		b.t.Fatal(err)
+		f.t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	text, err := io.ReadAll(answer.Body)
-	if err != nil || answer.StatusCode != http.StatusOK {
-		b.t.Fatalf("%s %s: %d %s %v", method, path, answer.StatusCode, text, err)
+	defer resp.Body.Close()
+	text, err := io.ReadAll(resp.Body)
+	if err != nil || resp.StatusCode != http.StatusOK {
+		f.t.Fatalf("%s %s: %d %s %v", method, path, resp.StatusCode, text, err)
 	}
 	return string(text)
 }
 
-func (b *bench) get(path string) (*http.Response, error) { return b.client.Get(b.url + path) }
+func (f *fixture) get(path string) (*http.Response, error) { return f.client.Get(f.url + path) }
 
 // stream is an open watch.
 type stream struct {
@@ -114,14 +114,14 @@ type stream struct {
 	body  io.Closer
 }
 
-func (b *bench) watch(path string) *stream {
-	b.t.Helper()
-	answer, err := b.get(path)
+func (f *fixture) watch(path string) *stream {
+	f.t.Helper()
+	resp, err := f.get(path)
 	if err != nil {
-		b.t.Fatal(err)
+		f.t.Fatal(err)
 	}
-	b.t.Cleanup(func() { answer.Body.Close() })
-	return &stream{bufio.NewReader(answer.Body), answer.Body}
+	f.t.Cleanup(func() { resp.Body.Close() })
+	return &stream{bufio.NewReader(resp.Body), resp.Body}
 }
 
 // read counts ADDED events. It stops at any other line or at the end, and returns that line
@@ -137,41 +137,41 @@ func (s *stream) read() (count int, last string, err error) {
 	}
 }
 
-func eachProtocol(t *testing.T, test func(t *testing.T, b *bench)) {
+func eachProtocol(t *testing.T, test func(t *testing.T, f *fixture)) {
 	for _, http2 := range []bool{false, true} {
-		t.Run(fmt.Sprintf("http2=%t", http2), func(t *testing.T) { test(t, newBench(t, http2)) })
+		t.Run(fmt.Sprintf("http2=%t", http2), func(t *testing.T) { test(t, newFixture(t, http2)) })
 	}
 }
 
 func TestRequestsAndTokensPass(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
-		request, err := http.NewRequest(http.MethodGet, b.url+"/api/v1/pods?limit=5", nil)
+	eachProtocol(t, func(t *testing.T, f *fixture) {
+		request, err := http.NewRequest(http.MethodGet, f.url+"/api/v1/pods?limit=5", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		request.Header.Set("Authorization", "Bearer viewer-token")
-		answer, err := b.client.Do(request)
+		resp, err := f.client.Do(request)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer answer.Body.Close()
-		if answer.StatusCode != 200 || answer.Header.Get("X-Token") != "Bearer viewer-token" {
-			t.Errorf("%d, token %q", answer.StatusCode, answer.Header.Get("X-Token"))
+		defer resp.Body.Close()
+		if resp.StatusCode != 200 || resp.Header.Get("X-Token") != "Bearer viewer-token" {
+			t.Errorf("%d, token %q", resp.StatusCode, resp.Header.Get("X-Token"))
 		}
-		if want := map[bool]int{false: 1, true: 2}[b.client.Transport.(*http.Transport).ForceAttemptHTTP2]; answer.ProtoMajor != want {
-			t.Errorf("HTTP/%d", answer.ProtoMajor)
+		if want := map[bool]int{false: 1, true: 2}[f.client.Transport.(*http.Transport).ForceAttemptHTTP2]; resp.ProtoMajor != want {
+			t.Errorf("HTTP/%d", resp.ProtoMajor)
 		}
 	})
 }
 
-func TestFaultsOfWatches(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
+func TestWatchFaults(t *testing.T) {
+	eachProtocol(t, func(t *testing.T, f *fixture) {
 		for _, test := range []struct {
 			fault string
 			count int
-			last  string // begin of the line that ends the reading
+			last  string // prefix of the last line read
 			code  int
-			end   error // of the stream there; nil if it goes on
+			end   error // nil if the stream continues
 		}{
 			{`{"action":"gone-event","afterEvents":3}`, 3, `{"type":"ERROR"`, 410, nil},
 			{`{"action":"gone-event"}`, 0, `{"type":"ERROR"`, 410, nil},
@@ -180,8 +180,8 @@ func TestFaultsOfWatches(t *testing.T) {
 			{`{"action":"malformed","afterEvents":2}`, 2, `{"type":"MODIFIED"`, 0, nil},
 			{`{"action":"truncate","afterEvents":2}`, 2, `{"type":"ADDED"`, 0, io.EOF},
 		} {
-			b.command("POST", "/faults", test.fault)
-			s := b.watch("/api/v1/pods?watch=true")
+			f.command("POST", "/faults", test.fault)
+			s := f.watch("/api/v1/pods?watch=true")
 			count, last, err := s.read()
 			if count != test.count || !strings.HasPrefix(last, test.last) || !errors.Is(err, test.end) {
 				t.Errorf("%s: %d events, then %q, %v", test.fault, count, last, err)
@@ -198,16 +198,16 @@ func TestFaultsOfWatches(t *testing.T) {
 				t.Errorf("%s: then %q, %v", test.fault, rest, err)
 			}
 			s.body.Close()
-			b.command("DELETE", "/faults", "")
+			f.command("DELETE", "/faults", "")
 		}
 	})
 }
 
 func TestCutAndResetOfWatches(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
+	eachProtocol(t, func(t *testing.T, f *fixture) {
 		for _, action := range []string{"cut", "reset"} {
-			b.command("POST", "/faults", fmt.Sprintf(`{"action":%q,"afterEvents":2,"count":1}`, action))
-			count, _, err := b.watch("/api/v1/pods?watch=1").read()
+			f.command("POST", "/faults", fmt.Sprintf(`{"action":%q,"afterEvents":2,"count":1}`, action))
+			count, _, err := f.watch("/api/v1/pods?watch=1").read()
 			if count != 2 || err == nil || err == io.EOF {
 				t.Errorf("%s: %d events, %v: a cut must not look like an orderly end", action, count, err)
 			}
@@ -218,11 +218,11 @@ func TestCutAndResetOfWatches(t *testing.T) {
 	})
 }
 
-func TestFaultsBeforeTheAnswer(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
+func TestFaultsBeforeResponse(t *testing.T) {
+	eachProtocol(t, func(t *testing.T, f *fixture) {
 		for _, code := range []int{401, 403, 404, 410, 429, 500, 503} {
-			b.command("POST", "/faults", fmt.Sprintf(`{"action":"status","status":%d,"retryAfterSeconds":2,"count":1,"match":{"watch":false}}`, code))
-			answer, err := b.get("/api/v1/pods")
+			f.command("POST", "/faults", fmt.Sprintf(`{"action":"status","status":%d,"retryAfterSeconds":2,"count":1,"match":{"watch":false}}`, code))
+			resp, err := f.get("/api/v1/pods")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -230,47 +230,47 @@ func TestFaultsBeforeTheAnswer(t *testing.T) {
 				Kind, Reason string
 				Code         int
 			}
-			if err := json.NewDecoder(answer.Body).Decode(&status); err != nil || status.Kind != "Status" || status.Code != code || status.Reason == "" {
+			if err := json.NewDecoder(resp.Body).Decode(&status); err != nil || status.Kind != "Status" || status.Code != code || status.Reason == "" {
 				t.Errorf("%d: %+v %v", code, status, err)
 			}
-			answer.Body.Close()
-			if answer.StatusCode != code || answer.Header.Get("Retry-After") != "2" {
-				t.Errorf("%d: %d, Retry-After %q", code, answer.StatusCode, answer.Header.Get("Retry-After"))
+			resp.Body.Close()
+			if resp.StatusCode != code || resp.Header.Get("Retry-After") != "2" {
+				t.Errorf("%d: %d, Retry-After %q", code, resp.StatusCode, resp.Header.Get("Retry-After"))
 			}
 		}
 		for _, action := range []string{"cut", "reset"} {
 			// The client would retry a GET if a reused connection broke.
-			b.client.CloseIdleConnections()
-			b.command("POST", "/faults", fmt.Sprintf(`{"action":%q}`, action))
-			if answer, err := b.get("/api/v1/pods"); err == nil {
-				answer.Body.Close()
-				t.Errorf("%s: answered %d", action, answer.StatusCode)
+			f.client.CloseIdleConnections()
+			f.command("POST", "/faults", fmt.Sprintf(`{"action":%q}`, action))
+			if resp, err := f.get("/api/v1/pods"); err == nil {
+				resp.Body.Close()
+				t.Errorf("%s: answered %d", action, resp.StatusCode)
 			}
-			b.command("DELETE", "/faults", "")
+			f.command("DELETE", "/faults", "")
 		}
-		b.command("POST", "/faults", `{"action":"delay","delayMillis":100,"count":1}`)
-		began := time.Now()
-		answer, err := b.get("/api/v1/pods")
+		f.command("POST", "/faults", `{"action":"delay","delayMillis":100,"count":1}`)
+		start := time.Now()
+		resp, err := f.get("/api/v1/pods")
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer.Body.Close()
-		if waited := time.Since(began); waited < 100*time.Millisecond || answer.StatusCode != 200 {
-			t.Errorf("delay: %d after %v", answer.StatusCode, waited)
+		resp.Body.Close()
+		if waited := time.Since(start); waited < 100*time.Millisecond || resp.StatusCode != 200 {
+			t.Errorf("delay: %d after %v", resp.StatusCode, waited)
 		}
 	})
 }
 
 func TestFaultsInOtherBodies(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
+	eachProtocol(t, func(t *testing.T, f *fixture) {
 		for _, action := range []string{"truncate", "malformed"} {
-			b.command("POST", "/faults", fmt.Sprintf(`{"action":%q,"count":1}`, action))
-			answer, err := b.get("/api/v1/pods")
+			f.command("POST", "/faults", fmt.Sprintf(`{"action":%q,"count":1}`, action))
+			resp, err := f.get("/api/v1/pods")
 			if err != nil {
 				t.Fatal(err)
 			}
-			body, err := io.ReadAll(answer.Body)
-			answer.Body.Close()
+			body, err := io.ReadAll(resp.Body)
+			resp.Body.Close()
 			if err != nil || json.Valid(body) || len(body) == 0 {
 				t.Errorf("%s: %d bytes, %v", action, len(body), err)
 			}
@@ -278,10 +278,10 @@ func TestFaultsInOtherBodies(t *testing.T) {
 	})
 }
 
-func TestAStalledWatchGoesOnWhenCleared(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
-		b.command("POST", "/faults", `{"action":"stall","afterEvents":2}`)
-		s := b.watch("/api/v1/pods?watch=true")
+func TestStalledWatchResumes(t *testing.T) {
+	eachProtocol(t, func(t *testing.T, f *fixture) {
+		f.command("POST", "/faults", `{"action":"stall","afterEvents":2}`)
+		s := f.watch("/api/v1/pods?watch=true")
 		next := make(chan string)
 		go func() {
 			for {
@@ -300,7 +300,7 @@ func TestAStalledWatchGoesOnWhenCleared(t *testing.T) {
 			t.Errorf("got %q", line)
 		case <-time.After(100 * time.Millisecond):
 		}
-		b.command("DELETE", "/faults", "")
+		f.command("DELETE", "/faults", "")
 		if line := <-next; !strings.Contains(line, `"n":2`) {
 			t.Errorf("then %q", line)
 		}
@@ -312,22 +312,22 @@ func TestAStalledWatchGoesOnWhenCleared(t *testing.T) {
 	})
 }
 
-func TestOpenWatchesAreMet(t *testing.T) {
-	b := newBench(t, true)
-	pods, nodes := b.watch("/api/v1/pods?watch=true"), b.watch("/api/v1/nodes?watch=true")
+func TestFaultAppliesToOpenWatches(t *testing.T) {
+	f := newFixture(t, true)
+	pods, nodes := f.watch("/api/v1/pods?watch=true"), f.watch("/api/v1/nodes?watch=true")
 	for _, s := range []*stream{pods, nodes} {
 		if _, err := s.lines.ReadString('\n'); err != nil {
 			t.Fatal(err)
 		}
 	}
-	b.command("POST", "/faults", `{"action":"gone-event","open":true,"count":1,"match":{"path":"/pods"}}`)
+	f.command("POST", "/faults", `{"action":"gone-event","open":true,"count":1,"match":{"path":"/pods"}}`)
 	if _, last, _ := pods.read(); !strings.Contains(last, "410") {
 		t.Errorf("the open watch ended with %q", last)
 	}
 	if line, err := nodes.lines.ReadString('\n'); err != nil || !strings.Contains(line, "ADDED") {
 		t.Errorf("the other one: %q %v", line, err)
 	}
-	if s := b.watch("/api/v1/pods?watch=true"); s != nil {
+	if s := f.watch("/api/v1/pods?watch=true"); s != nil {
 		if line, err := s.lines.ReadString('\n'); err != nil || !strings.Contains(line, "ADDED") {
 			t.Errorf("the count was used up, and yet %q %v", line, err)
 		}
@@ -335,58 +335,58 @@ func TestOpenWatchesAreMet(t *testing.T) {
 }
 
 func TestCutAndStallOfAllConnections(t *testing.T) {
-	eachProtocol(t, func(t *testing.T, b *bench) {
-		s := b.watch("/api/v1/pods?watch=true")
+	eachProtocol(t, func(t *testing.T, f *fixture) {
+		s := f.watch("/api/v1/pods?watch=true")
 		if _, err := s.lines.ReadString('\n'); err != nil {
 			t.Fatal(err)
 		}
-		b.command("POST", "/stall", "")
-		b.command("POST", "/stall", "") // once more is no error
-		answered := make(chan error, 1)
+		f.command("POST", "/stall", "")
+		f.command("POST", "/stall", "") // stalling twice is allowed
+		result := make(chan error, 1)
 		go func() {
-			answer, err := b.get("/api/v1/nodes")
+			resp, err := f.get("/api/v1/nodes")
 			if err == nil {
-				answer.Body.Close()
+				resp.Body.Close()
 			}
-			answered <- err
+			result <- err
 		}()
 		select {
-		case err := <-answered:
+		case err := <-result:
 			t.Errorf("answered while stalled: %v", err)
 		case <-time.After(100 * time.Millisecond):
 		}
-		b.command("POST", "/resume", "")
-		if err := <-answered; err != nil {
+		f.command("POST", "/resume", "")
+		if err := <-result; err != nil {
 			t.Errorf("after resuming: %v", err)
 		}
-		if text := b.command("POST", "/cut", ""); strings.Contains(text, `"connections":0`) {
+		if text := f.command("POST", "/cut", ""); strings.Contains(text, `"connections":0`) {
 			t.Errorf("cut %s", text)
 		}
 		if _, _, err := s.read(); err == nil || err == io.EOF {
 			t.Errorf("the watch ended with %v", err)
 		}
-		if answer, err := b.get("/api/v1/nodes"); err != nil {
+		if resp, err := f.get("/api/v1/nodes"); err != nil {
 			t.Errorf("a new connection: %v", err)
 		} else {
-			answer.Body.Close()
+			resp.Body.Close()
 		}
 	})
 }
 
 func TestStats(t *testing.T) {
-	b := newBench(t, false)
-	first := b.watch("/api/v1/pods?watch=true&limit=1")
-	b.command("POST", "/faults", `{"action":"status","status":500,"match":{"method":"GET","path":"^/api/v1/nodes"}}`)
+	f := newFixture(t, false)
+	first := f.watch("/api/v1/pods?watch=true&limit=1")
+	f.command("POST", "/faults", `{"action":"status","status":500,"match":{"method":"GET","path":"^/api/v1/nodes"}}`)
 	for range 3 {
-		answer, err := b.get("/api/v1/nodes?x=y")
+		resp, err := f.get("/api/v1/nodes?x=y")
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, _ = io.Copy(io.Discard, answer.Body)
-		answer.Body.Close()
+		_, _ = io.Copy(io.Discard, resp.Body)
+		resp.Body.Close()
 	}
 	var stats Stats
-	if err := json.Unmarshal([]byte(b.command("GET", "/stats", "")), &stats); err != nil {
+	if err := json.Unmarshal([]byte(f.command("GET", "/stats", "")), &stats); err != nil {
 		t.Fatal(err)
 	}
 	if stats.OpenWatches != 1 || stats.Watches[0] != "/api/v1/pods?watch=true&limit=1" {
@@ -402,7 +402,7 @@ func TestStats(t *testing.T) {
 		t.Errorf("connections %+v", stats.Connections)
 	}
 	first.body.Close()
-	for deadline := time.Now().Add(10 * time.Second); len(b.proxy.rules.watchPaths()) > 0; time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(10 * time.Second); len(f.proxy.rules.watchPaths()) > 0; time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("a closed watch counts as open")
 		}

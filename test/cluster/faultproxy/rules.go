@@ -24,7 +24,7 @@ func (s *rules) add(f *Fault) int {
 	s.faults = append(s.faults, f)
 	if f.Open {
 		for body, request := range s.watches {
-			if f.meets(request) && !f.isSpent() && body.interrupt(f) {
+			if f.matches(request) && !f.isExhausted() && body.interrupt(f) {
 				f.Hits++
 			}
 		}
@@ -33,11 +33,11 @@ func (s *rules) add(f *Fault) int {
 }
 
 // match returns the first fault that matches a request, and counts the hit.
-func (s *rules) take(r *http.Request) *Fault {
+func (s *rules) match(r *http.Request) *Fault {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, f := range s.faults {
-		if !f.isSpent() && f.meets(r) {
+		if !f.isExhausted() && f.matches(r) {
 			f.Hits++
 			return f
 		}

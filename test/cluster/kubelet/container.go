@@ -27,8 +27,8 @@ const startErrorCode = 128
 
 // A real kubelet backs off from 10 s to 5 min, which is too slow for tests.
 const (
-	firstBackoff   = time.Second
-	longestBackoff = 30 * time.Second
+	initialBackoff = time.Second
+	maxBackoff     = 30 * time.Second
 )
 
 // container is one container and its current process, if any.
@@ -84,20 +84,20 @@ func (c *container) loop(policy corev1.RestartPolicy) int32 {
 	if host, _, _ := strings.Cut(c.spec.Image, "/"); strings.HasSuffix(host, ".invalid") {
 		return c.failToPull()
 	}
-	for backoff := firstBackoff; ; backoff = min(2*backoff, longestBackoff) {
-		began := metav1.Now()
-		code, err := c.once(began)
-		again := c.pod.ctx.Err() == nil &&
+	for backoff := initialBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		start := metav1.Now()
+		code, err := c.runOnce(start)
+		restart := c.pod.ctx.Err() == nil &&
 			(policy == corev1.RestartPolicyAlways || policy == corev1.RestartPolicyOnFailure && code != 0)
-		ended := corev1.ContainerState{Terminated: terminated(began, code, err)}
+		ended := corev1.ContainerState{Terminated: terminated(start, code, err)}
 		c.set(func() {
 			c.state = ended
-			if again {
+			if restart {
 				c.last, c.state = ended, waiting("CrashLoopBackOff", fmt.Sprintf(
 					"back-off %v restarting failed container=%s pod=%s", backoff, c.spec.Name, c.pod.pod.Name))
 			}
 		})
-		if !again {
+		if !restart {
 			return code
 		}
 		c.pod.event(corev1.EventTypeWarning, "BackOff", "Back-off restarting failed container "+c.spec.Name)
@@ -113,8 +113,8 @@ func (c *container) loop(policy corev1.RestartPolicy) int32 {
 	}
 }
 
-func terminated(began metav1.Time, code int32, err error) *corev1.ContainerStateTerminated {
-	state := &corev1.ContainerStateTerminated{ExitCode: code, StartedAt: began, FinishedAt: metav1.Now(), Reason: "Completed"}
+func terminated(start metav1.Time, code int32, err error) *corev1.ContainerStateTerminated {
+	state := &corev1.ContainerStateTerminated{ExitCode: code, StartedAt: start, FinishedAt: metav1.Now(), Reason: "Completed"}
 	if err != nil {
 		state.Reason, state.Message = "StartError", err.Error()
 	} else if code != 0 {
@@ -132,7 +132,7 @@ func (c *container) failToPull() int32 {
 	select {
 	case <-c.pod.ctx.Done():
 		return startErrorCode
-	case <-time.After(firstBackoff):
+	case <-time.After(initialBackoff):
 	}
 	c.set(func() { c.state = waiting("ImagePullBackOff", fmt.Sprintf("Back-off pulling image %q", c.spec.Image)) })
 	c.pod.event(corev1.EventTypeNormal, "BackOff", fmt.Sprintf("Back-off pulling image %q", c.spec.Image))
@@ -141,7 +141,7 @@ func (c *container) failToPull() int32 {
 }
 
 // runOnce runs the process until it exits. An error means that it could not start.
-func (c *container) once(began metav1.Time) (int32, error) {
+func (c *container) runOnce(start metav1.Time) (int32, error) {
 	argv := append(append([]string{}, c.spec.Command...), c.spec.Args...)
 	if len(c.spec.Command) == 0 {
 		argv = idle
@@ -155,7 +155,7 @@ func (c *container) once(began metav1.Time) (int32, error) {
 		return startErrorCode, err
 	}
 	defer closeInput()
-	c.set(func() { c.state = corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: began}} })
+	c.set(func() { c.state = corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: start}} })
 	c.pod.event(corev1.EventTypeNormal, "Started", "Started container "+c.spec.Name)
 	stop := context.AfterFunc(c.pod.ctx, func() {
 		killGroup(command, syscall.SIGTERM)

@@ -45,7 +45,7 @@ type kubelet struct {
 
 // Start registers count nodes named node-1, node-2 and so on, and runs what is
 // scheduled to them. Pods keep their files in folder.
-func Start(authority *pki.Authority, client kubernetes.Interface, folder string, count int) (*Nodes, error) {
+func Start(ca *pki.CA, client kubernetes.Interface, folder string, count int) (*Nodes, error) {
 	// Remove files left by a cluster that was killed.
 	if err := os.RemoveAll(folder); err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func Start(authority *pki.Authority, client kubernetes.Interface, folder string,
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return nil, err
 	}
-	tlsConfig, err := authority.ServerTLS("node", true)
+	tlsConfig, err := ca.ServerTLS("node", true)
 	if err != nil {
 		return nil, err
 	}

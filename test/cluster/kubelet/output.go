@@ -32,13 +32,13 @@ type logOptions struct {
 
 func newOutput() *output { return &output{wake: make(chan struct{})} }
 
-func (o *output) Write(written []byte) (int, error) {
+func (o *output) Write(data []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.closed {
-		return len(written), nil
+		return len(data), nil
 	}
-	for rest := written; len(rest) > 0; {
+	for rest := data; len(rest) > 0; {
 		if n := len(o.text); n == 0 || o.text[n-1] == '\n' {
 			o.lines = append(o.lines, logLine{time.Now(), n})
 		}
@@ -51,7 +51,7 @@ func (o *output) Write(written []byte) (int, error) {
 	}
 	close(o.wake)
 	o.wake = make(chan struct{})
-	return len(written), nil
+	return len(data), nil
 }
 
 func (o *output) close() {

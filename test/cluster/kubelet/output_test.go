@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-func written(parts ...string) *output {
+func outputWith(parts ...string) *output {
 	o := newOutput()
 	for _, part := range parts {
 		// Write never fails.
@@ -20,7 +20,7 @@ func written(parts ...string) *output {
 	return o
 }
 
-func streamed(o *output, options logOptions) string {
+func readLog(o *output, options logOptions) string {
 	var got strings.Builder
 	o.stream(context.Background(), options, func(text string) error {
 		got.WriteString(text)
@@ -53,14 +53,14 @@ func TestLogOptions(t *testing.T) {
 		{"since later", []string{"1\n"}, with(func(o *logOptions) { o.since = time.Now().Add(time.Hour) }), ""},
 		{"since before", []string{"1\n"}, with(func(o *logOptions) { o.since = time.Now().Add(-time.Hour) }), "1\n"},
 	} {
-		if got := streamed(written(test.parts...), test.options); got != test.want {
+		if got := readLog(outputWith(test.parts...), test.options); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
 	}
 }
 
 func TestTimestampsBeginEachLine(t *testing.T) {
-	got := streamed(written("a\nb\n"), logOptions{tail: -1, limit: -1, timestamps: true})
+	got := readLog(outputWith("a\nb\n"), logOptions{tail: -1, limit: -1, timestamps: true})
 	for _, line := range strings.Split(strings.TrimSpace(got), "\n") {
 		at, _, found := strings.Cut(line, " ")
 		if _, err := time.Parse(time.RFC3339Nano, at); err != nil || !found {
@@ -70,7 +70,7 @@ func TestTimestampsBeginEachLine(t *testing.T) {
 }
 
 func TestFollowEndsWithTheContainer(t *testing.T) {
-	o := written("1\n2")
+	o := outputWith("1\n2")
 	var got bytes.Buffer
 	var group sync.WaitGroup
 	group.Go(func() {
@@ -88,22 +88,22 @@ func TestFollowEndsWithTheContainer(t *testing.T) {
 	if got.String() != "1\n2nd\n3\nend\n" {
 		t.Errorf("got %q", got.String())
 	}
-	if _, _ = o.Write([]byte("late\n")); strings.Contains(streamed(o, logOptions{tail: -1, limit: -1}), "late") {
-		t.Error("a closed output took more")
+	if _, _ = o.Write([]byte("late\n")); strings.Contains(readLog(o, logOptions{tail: -1, limit: -1}), "late") {
+		t.Error("a closed output accepted a write")
 	}
 }
 
 func TestFollowEndsWithItsReader(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	time.AfterFunc(20*time.Millisecond, cancel)
-	written("1\n").stream(ctx, logOptions{tail: -1, limit: -1, follow: true}, func(string) error { return nil })
-	written("1\n2\n").stream(context.Background(), logOptions{tail: -1, limit: -1, follow: true}, func(string) error {
+	outputWith("1\n").stream(ctx, logOptions{tail: -1, limit: -1, follow: true}, func(string) error { return nil })
+	outputWith("1\n2\n").stream(context.Background(), logOptions{tail: -1, limit: -1, follow: true}, func(string) error {
 		return errors.New("gone")
 	})
 }
 
-func TestCopyRawBeginsNow(t *testing.T) {
-	o := written("before ")
+func TestCopyRawSkipsEarlierOutput(t *testing.T) {
+	o := outputWith("before ")
 	var got bytes.Buffer
 	var group sync.WaitGroup
 	group.Go(func() {

@@ -24,14 +24,14 @@ type podRunner struct {
 	client   kubernetes.Interface
 	recorder record.EventRecorder
 	folder   string
-	ip       string // for show: nothing listens there, and Endpoints refuse loopback
+	ip       string // fake, because Endpoints reject loopback addresses
 
-	ctx    context.Context
-	cancel context.CancelFunc
-	ending atomic.Bool // its deletion has begun
-	silent atomic.Bool // the cluster stops: the status stays as it is
-	grace  atomic.Int64
-	work   sync.WaitGroup
+	ctx         context.Context
+	cancel      context.CancelFunc
+	terminating atomic.Bool // its deletion has begun
+	silent      atomic.Bool // suppresses status updates during shutdown
+	grace       atomic.Int64
+	work        sync.WaitGroup
 
 	mu         sync.Mutex
 	containers map[string]*container
@@ -43,8 +43,8 @@ var (
 	hostAddress = sync.OnceValue(func() string {
 		// The API server's Pod proxy rejects loopback addresses, so hostNetwork Pods need an external
 		// one.
-		if outer := ports.OuterAddress(); outer != "" {
-			return outer
+		if external := ports.ExternalAddress(); external != "" {
+			return external
 		}
 		return "127.0.0.1"
 	})
@@ -61,9 +61,9 @@ func newPodRunner(pod *corev1.Pod, client kubernetes.Interface, recorder record.
 		}
 	}
 	// Containers from a previous run count as restarted, as after a node reboot.
-	for _, before := range append(append([]corev1.ContainerStatus{}, pod.Status.InitContainerStatuses...), pod.Status.ContainerStatuses...) {
-		if c := p.containers[before.Name]; c != nil && before.ContainerID != "" {
-			c.restarts = before.RestartCount + 1
+	for _, previous := range append(append([]corev1.ContainerStatus{}, pod.Status.InitContainerStatuses...), pod.Status.ContainerStatuses...) {
+		if c := p.containers[previous.Name]; c != nil && previous.ContainerID != "" {
+			c.restarts = previous.RestartCount + 1
 		}
 	}
 	return p

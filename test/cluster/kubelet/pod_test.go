@@ -35,14 +35,14 @@ func shell(name, script string) corev1.Container {
 	return corev1.Container{Name: name, Command: []string{"/bin/sh", "-c", script}}
 }
 
-func eventually(t *testing.T, what string, check func() bool) {
+func eventually(t *testing.T, description string, check func() bool) {
 	t.Helper()
 	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
 		if check() {
 			return
 		}
 	}
-	t.Fatalf("never: %s", what)
+	t.Fatalf("timed out waiting until %s", description)
 }
 
 func phase(p *podRunner) corev1.PodPhase {
@@ -54,13 +54,13 @@ func phase(p *podRunner) corev1.PodPhase {
 func TestAContainerRunsAndIsStopped(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main"})
 	eventually(t, "it says that it started", func() bool {
-		return strings.Contains(streamed(p.container("main").output(false), logOptions{tail: -1, limit: -1}), "started main in test")
+		return strings.Contains(readLog(p.container("main").output(false), logOptions{tail: -1, limit: -1}), "started main in test")
 	})
 	if got := phase(p); got != corev1.PodRunning {
 		t.Errorf("phase %s", got)
 	}
 	p.stop(10 * time.Second)
-	if log := streamed(p.container("main").output(false), logOptions{tail: -1, limit: -1}); !strings.Contains(log, "stopping") {
+	if log := readLog(p.container("main").output(false), logOptions{tail: -1, limit: -1}); !strings.Contains(log, "stopping") {
 		t.Errorf("no time to end: %q", log)
 	}
 	if _, err := os.Stat(p.folder); !errors.Is(err, os.ErrNotExist) {
@@ -75,7 +75,7 @@ func TestThePhaseFollowsTheExitCode(t *testing.T) {
 	}
 }
 
-func TestACommandThatIsNotThere(t *testing.T) {
+func TestMissingCommand(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyNever, corev1.Container{Name: "main", Command: []string{"/no/such/command"}})
 	eventually(t, "it fails to start", func() bool {
 		end := p.container("main").status().State.Terminated
@@ -94,16 +94,16 @@ func TestACrashingContainerIsRestartedAndKeepsItsLastLog(t *testing.T) {
 		t.Errorf("phase %s: a pod that ran once is not pending", got)
 	}
 	eventually(t, "it ran again", func() bool { return c.status().RestartCount > 0 })
-	if log := streamed(c.output(true), logOptions{tail: -1, limit: -1}); log != "crash\n" {
+	if log := readLog(c.output(true), logOptions{tail: -1, limit: -1}); log != "crash\n" {
 		t.Errorf("the previous log is %q", log)
 	}
 }
 
-func TestAnImageOfARegistryThatCannotBe(t *testing.T) {
+func TestImagePullFailure(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main", Image: "registry.invalid/app:1"})
 	eventually(t, "the image is not pulled", func() bool {
-		waits := p.container("main").status().State.Waiting
-		return waits != nil && waits.Reason == "ImagePullBackOff"
+		state := p.container("main").status().State.Waiting
+		return state != nil && state.Reason == "ImagePullBackOff"
 	})
 	if got := phase(p); got != corev1.PodPending {
 		t.Errorf("phase %s", got)
@@ -126,7 +126,7 @@ func TestChildrenEndWithTheirContainer(t *testing.T) {
 	})
 }
 
-func TestAPodThatRanBeforeStartsAnew(t *testing.T) {
+func TestPreviousRunCountsAsRestart(t *testing.T) {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "test", UID: "uid"},
 		Spec:   corev1.PodSpec{Containers: []corev1.Container{{Name: "ran"}, {Name: "never"}}},
 		Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "ran", ContainerID: "x", RestartCount: 2}, {Name: "never"}}}}
@@ -199,11 +199,11 @@ func TestExecEndsWithItsClient(t *testing.T) {
 	for _, tty := range []bool{false, true} {
 		ctx, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
 		var out buffer
-		began := time.Now()
+		start := time.Now()
 		err := c.ExecInContainer(ctx, "", "", "", []string{"sleep", "1000"}, nil, &out, &out, tty, nil, 0)
 		cancel()
-		if err == nil || time.Since(began) > 10*time.Second {
-			t.Errorf("tty %t: %v after %v", tty, err, time.Since(began))
+		if err == nil || time.Since(start) > 10*time.Second {
+			t.Errorf("tty %t: %v after %v", tty, err, time.Since(start))
 		}
 	}
 }
@@ -216,19 +216,19 @@ func TestPortForwardDescribesRequestsToDeclaredPorts(t *testing.T) {
 	httpClient := &http.Client{Transport: &http.Transport{
 		DialContext: func(context.Context, string, string) (net.Conn, error) { return client, nil }}}
 	for _, path := range []string{"/first", "/second"} { // one connection serves both
-		answer, err := httpClient.Get("http://pod" + path)
+		resp, err := httpClient.Get("http://pod" + path)
 		if err != nil {
 			t.Fatal(err)
 		}
-		body, err := io.ReadAll(answer.Body)
-		answer.Body.Close()
+		body, err := io.ReadAll(resp.Body)
+		resp.Body.Close()
 		if err != nil || !strings.Contains(string(body), `"pod":"default/test"`) || !strings.Contains(string(body), path) {
 			t.Errorf("%s %v", body, err)
 		}
 	}
 }
 
-func TestPortForwardToAPortThatNobodyServes(t *testing.T) {
+func TestPortForwardToClosedPort(t *testing.T) {
 	p := startPod(t, corev1.RestartPolicyAlways, corev1.Container{Name: "main"})
 	_, server := net.Pipe()
 	if err := p.PortForward(context.Background(), "", "", 1, server); err == nil {

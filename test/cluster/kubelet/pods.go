@@ -13,22 +13,22 @@ import (
 
 // DisplayOnlyLabel marks Pods that the kubelets neither watch nor run. Scale tests create tens
 // of thousands of them.
-const ShownOnlyLabel = "test-cluster.gatehouse.test/shown-only"
+const DisplayOnlyLabel = "test-cluster.gatehouse.test/shown-only"
 
 func (k *kubelet) watchPods(ctx context.Context) {
-	onlyOurs := func(options *metav1.ListOptions) {
+	filter := func(options *metav1.ListOptions) {
 		options.FieldSelector = fields.OneTermEqualSelector("spec.nodeName", k.node).String()
-		options.LabelSelector = "!" + ShownOnlyLabel
+		options.LabelSelector = "!" + DisplayOnlyLabel
 	}
-	watch := cache.NewFilteredListWatchFromClient(k.client.CoreV1().RESTClient(), "pods", "", onlyOurs)
+	watch := cache.NewFilteredListWatchFromClient(k.client.CoreV1().RESTClient(), "pods", "", filter)
 	informer := cache.NewSharedInformer(watch, &corev1.Pod{}, 0)
 	// This fails only if the informer has stopped.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    func(object any) { k.sync(object.(*corev1.Pod)) },
 		UpdateFunc: func(_, object any) { k.sync(object.(*corev1.Pod)) },
 		DeleteFunc: func(object any) {
-			if gone, ok := object.(cache.DeletedFinalStateUnknown); ok {
-				object = gone.Obj
+			if tombstone, ok := object.(cache.DeletedFinalStateUnknown); ok {
+				object = tombstone.Obj
 			}
 			if pod, ok := object.(*corev1.Pod); ok {
 				k.forget(pod.UID)
@@ -55,7 +55,7 @@ func (k *kubelet) sync(pod *corev1.Pod) {
 		}
 	case p == nil: // ended before, or known only as being deleted
 		k.remove(pod)
-	case p.ending.CompareAndSwap(false, true):
+	case p.terminating.CompareAndSwap(false, true):
 		go func() {
 			grace := time.Duration(0)
 			if seconds := pod.DeletionGracePeriodSeconds; seconds != nil {

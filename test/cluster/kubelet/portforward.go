@@ -56,10 +56,10 @@ func (p *podRunner) describeRequests(port int32, stream io.ReadWriter) error {
 		if err != nil {
 			return err
 		}
-		answer := http.Response{StatusCode: http.StatusOK, ProtoMajor: 1, ProtoMinor: 1, Request: request,
+		resp := http.Response{StatusCode: http.StatusOK, ProtoMajor: 1, ProtoMinor: 1, Request: request,
 			Header:        http.Header{"Content-Type": {"application/json"}},
 			ContentLength: int64(len(text)), Body: io.NopCloser(strings.NewReader(string(text)))}
-		if err := answer.Write(stream); err != nil {
+		if err := resp.Write(stream); err != nil {
 			return err
 		}
 		if request.Close {

@@ -16,7 +16,7 @@ import (
 const (
 	leaseNamespace = "kube-node-lease"
 	leaseSeconds   = 40
-	renewEvery     = 10 * time.Second
+	renewInterval  = 10 * time.Second
 )
 
 // register creates the Node. If it exists from an earlier run, its status is updated with the
@@ -33,12 +33,12 @@ func (k *kubelet) register(ctx context.Context, port int) error {
 		return err
 	}
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		known, err := nodes.Get(ctx, k.node, metav1.GetOptions{})
+		existing, err := nodes.Get(ctx, k.node, metav1.GetOptions{})
 		if err != nil {
 			return err
 		}
-		known.Status = node.Status
-		_, err = nodes.UpdateStatus(ctx, known, metav1.UpdateOptions{})
+		existing.Status = node.Status
+		_, err = nodes.UpdateStatus(ctx, existing, metav1.UpdateOptions{})
 		return err
 	})
 }
@@ -78,7 +78,7 @@ func (k *kubelet) heartbeat(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(renewEvery):
+		case <-time.After(renewInterval):
 		}
 	}
 }

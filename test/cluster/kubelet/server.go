@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	streamIdle     = time.Hour
-	streamCreation = 30 * time.Second
+	streamIdleTimeout     = time.Hour
+	streamCreationTimeout = 30 * time.Second
 )
 
 func newServer(k *kubelet) *http.Server {
@@ -95,7 +95,7 @@ func (k *kubelet) serveExec(w http.ResponseWriter, r *http.Request) {
 	if c := k.requestedContainer(w, r); c != nil {
 		serveStreams(w, r, func(options *remotecommand.Options) {
 			remotecommand.ServeExec(w, r, c, r.PathValue("pod"), "", c.spec.Name, r.Form["command"], options,
-				streamIdle, streamCreation, remotecommand.SupportedStreamingProtocols)
+				streamIdleTimeout, streamCreationTimeout, remotecommand.SupportedStreamingProtocols)
 		})
 	}
 }
@@ -104,7 +104,7 @@ func (k *kubelet) serveAttach(w http.ResponseWriter, r *http.Request) {
 	if c := k.requestedContainer(w, r); c != nil {
 		serveStreams(w, r, func(options *remotecommand.Options) {
 			remotecommand.ServeAttach(w, r, c, r.PathValue("pod"), "", c.spec.Name, options,
-				streamIdle, streamCreation, remotecommand.SupportedStreamingProtocols)
+				streamIdleTimeout, streamCreationTimeout, remotecommand.SupportedStreamingProtocols)
 		})
 	}
 }
@@ -129,5 +129,5 @@ func (k *kubelet) servePortForward(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	portforward.ServePortForward(w, r, p, p.pod.Name, string(p.pod.UID), options,
-		streamIdle, streamCreation, portforward.SupportedProtocols)
+		streamIdleTimeout, streamCreationTimeout, portforward.SupportedProtocols)
 }

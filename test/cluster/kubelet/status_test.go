@@ -26,7 +26,7 @@ func TestPhaseOf(t *testing.T) {
 		{"all run", true, []corev1.ContainerStatus{running, running}, corev1.PodRunning},
 		{"one ended", true, []corev1.ContainerStatus{running, done}, corev1.PodRunning},
 		{"one waits for its restart", true, []corev1.ContainerStatus{running, backOff}, corev1.PodRunning},
-		{"all ended well", true, []corev1.ContainerStatus{done, done}, corev1.PodSucceeded},
+		{"all succeeded", true, []corev1.ContainerStatus{done, done}, corev1.PodSucceeded},
 		{"one failed", true, []corev1.ContainerStatus{done, failed}, corev1.PodFailed},
 	} {
 		if got := phaseOf(test.initialized, test.statuses); got != test.want {
@@ -53,7 +53,7 @@ func TestIsInitialized(t *testing.T) {
 	}
 }
 
-func TestAConditionKeepsItsTimeWhileItStays(t *testing.T) {
+func TestUnchangedConditionKeepsTransitionTime(t *testing.T) {
 	status := &corev1.PodStatus{}
 	setCondition(status, corev1.PodReady, false)
 	first := status.Conditions[0].LastTransitionTime

@@ -66,7 +66,7 @@ func (c *container) execWithTerminal(ctx context.Context, command *exec.Cmd, in 
 	defer terminal.Close()
 	defer context.AfterFunc(ctx, func() { killGroup(command, syscall.SIGKILL) })()
 	defer context.AfterFunc(c.pod.ctx, func() { killGroup(command, syscall.SIGKILL) })()
-	go follow(terminal, resize)
+	go forwardResizes(terminal, resize)
 	if in != nil {
 		go io.Copy(terminal, in) // ends with the client or the terminal
 	}
@@ -82,7 +82,7 @@ func (c *container) AttachContainer(ctx context.Context, _, _, _ string, in io.R
 	log, stdin, terminal := c.log, c.stdin, c.terminal
 	c.mu.Unlock()
 	if terminal != nil {
-		go follow(terminal, resize)
+		go forwardResizes(terminal, resize)
 	}
 	if in != nil && stdin != nil {
 		go func() {
@@ -95,7 +95,7 @@ func (c *container) AttachContainer(ctx context.Context, _, _, _ string, in io.R
 	return log.copyRaw(ctx, out)
 }
 
-func follow(terminal *os.File, resize <-chan remotecommand.TerminalSize) {
+func forwardResizes(terminal *os.File, resize <-chan remotecommand.TerminalSize) {
 	for size := range resize {
 		// Resizing fails harmlessly after the terminal closes.
 		_ = pty.Setsize(terminal, &pty.Winsize{Cols: size.Width, Rows: size.Height})

@@ -59,11 +59,11 @@ func (p *plan) step() (operation, int) {
 	case roll < 75:
 		return update, p.live[p.random.IntN(len(p.live))]
 	}
-	at := p.random.IntN(len(p.live))
-	gone := p.live[at]
-	p.live[at] = p.live[len(p.live)-1]
+	index := p.random.IntN(len(p.live))
+	deleted := p.live[index]
+	p.live[index] = p.live[len(p.live)-1]
 	p.live = p.live[:len(p.live)-1]
-	return deletion, gone
+	return deletion, deleted
 }
 
 // Churn changes objects named churn-000000 and so on, one at a time. A slow machine may not
@@ -80,10 +80,10 @@ func Churn(ctx context.Context, client kubernetes.Interface, options ChurnOption
 	if err := ensureNamespace(ctx, client, options.Namespace); err != nil {
 		return counts, err
 	}
-	p, began := newPlan(options.Seed), time.Now()
+	p, start := newPlan(options.Seed), time.Now()
 	ticks := time.NewTicker(time.Duration(float64(time.Second) / options.Rate))
 	defer ticks.Stop()
-	for time.Since(began) < options.Duration && ctx.Err() == nil {
+	for time.Since(start) < options.Duration && ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 		case <-ticks.C:
@@ -91,7 +91,7 @@ func Churn(ctx context.Context, client kubernetes.Interface, options ChurnOption
 			counts.add(op, target(ctx, op, i))
 		}
 	}
-	counts.Seconds = time.Since(began).Seconds()
+	counts.Seconds = time.Since(start).Seconds()
 	return counts, nil
 }
 
@@ -126,15 +126,15 @@ func podChurn(client kubernetes.Interface, namespace string) func(context.Contex
 	return func(ctx context.Context, op operation, i int) error {
 		switch op {
 		case creation:
-			_, err := pods.Create(ctx, shownPod(churnName(i), i), metav1.CreateOptions{})
+			_, err := pods.Create(ctx, displayOnlyPod(churnName(i), i), metav1.CreateOptions{})
 			return err
 		case deletion:
 			return pods.Delete(ctx, churnName(i), metav1.DeleteOptions{})
 		}
 		revision++
-		shown := conditionOf(revision)
-		spec := corev1.PodSpec{NodeName: "shown", Containers: shownPod("", i).Spec.Containers}
-		status, err := json.Marshal(map[string]any{"status": shown.status(spec, types.UID(churnName(i)), metav1.Now(), i)})
+		state := conditionOf(revision)
+		spec := corev1.PodSpec{NodeName: "shown", Containers: displayOnlyPod("", i).Spec.Containers}
+		status, err := json.Marshal(map[string]any{"status": state.status(spec, types.UID(churnName(i)), metav1.Now(), i)})
 		if err != nil {
 			return err
 		}

@@ -17,11 +17,11 @@ import (
 )
 
 // createFunc creates object i of a kind.
-type maker func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error
+type createFunc func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error
 
-var makers = map[string]maker{
+var creators = map[string]createFunc{
 	"pods": func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error {
-		_, err := client.CoreV1().Pods(namespace).Create(ctx, shownPod(fmt.Sprintf("load-%06d", i), i), metav1.CreateOptions{})
+		_, err := client.CoreV1().Pods(namespace).Create(ctx, displayOnlyPod(fmt.Sprintf("load-%06d", i), i), metav1.CreateOptions{})
 		return err
 	},
 	"configmaps": func(ctx context.Context, client kubernetes.Interface, namespace string, i int) error {
@@ -61,8 +61,8 @@ var makers = map[string]maker{
 
 // Kinds returns the kinds that Create supports.
 func Kinds() []string {
-	kinds := make([]string, 0, len(makers))
-	for kind := range makers {
+	kinds := make([]string, 0, len(creators))
+	for kind := range creators {
 		kinds = append(kinds, kind)
 	}
 	sort.Strings(kinds)
@@ -70,8 +70,8 @@ func Kinds() []string {
 }
 
 // Create creates count objects through the API, named load-000000 and so on.
-func Create(ctx context.Context, client kubernetes.Interface, kind, namespace string, count, atATime int) error {
-	create := makers[kind]
+func Create(ctx context.Context, client kubernetes.Interface, kind, namespace string, count, concurrency int) error {
+	create := creators[kind]
 	if create == nil {
 		return fmt.Errorf("unknown kind %q: use one of %s", kind, strings.Join(Kinds(), ", "))
 	}
@@ -82,7 +82,7 @@ func Create(ctx context.Context, client kubernetes.Interface, kind, namespace st
 	defer cancel(nil)
 	numbers := make(chan int)
 	var group sync.WaitGroup
-	for range atATime {
+	for range concurrency {
 		group.Go(func() {
 			for i := range numbers {
 				if err := create(ctx, client, namespace, i); err != nil {

@@ -36,9 +36,9 @@ func loadMeta(i int) metav1.ObjectMeta {
 
 // displayOnlyPod returns a Pod that is never scheduled or run. Its grace period is zero,
 // because no kubelet would complete its deletion.
-func shownPod(name string, i int) *corev1.Pod {
+func displayOnlyPod(name string, i int) *corev1.Pod {
 	labels, grace := labelsOf(i), int64(0)
-	labels[kubelet.ShownOnlyLabel] = "true"
+	labels[kubelet.DisplayOnlyLabel] = "true"
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels},
 		Spec: corev1.PodSpec{SchedulerName: "nobody", TerminationGracePeriodSeconds: &grace, Containers: []corev1.Container{{

@@ -15,7 +15,7 @@ import (
 )
 
 // putsPerTransaction is below etcd's limit of 128.
-const putsInTransaction = 100
+const putsPerTransaction = 100
 
 // Seed copies one pod many times straight into etcd, which is far faster than
 // the API. The API server's watch cache sees the copies as ordinary events.
@@ -34,7 +34,7 @@ func Seed(ctx context.Context, client kubernetes.Interface, etcd *clientv3.Clien
 	}
 	// A dry run gives what the server would store: defaults, service account
 	// and managed fields.
-	template, err := client.CoreV1().Pods(options.Namespaces[0]).Create(ctx, shownPod("template", 0),
+	template, err := client.CoreV1().Pods(options.Namespaces[0]).Create(ctx, displayOnlyPod("template", 0),
 		metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	if err != nil {
 		return err
@@ -43,7 +43,7 @@ func Seed(ctx context.Context, client kubernetes.Interface, etcd *clientv3.Clien
 	template.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Pod"))
 	codec := protobuf.NewSerializer(scheme.Scheme, scheme.Scheme)
 	now := time.Now()
-	ops := make([]clientv3.Op, 0, putsInTransaction)
+	ops := make([]clientv3.Op, 0, putsPerTransaction)
 	for i := options.Start; i < options.Start+options.Count; i++ {
 		pod := options.vary(template, i, now)
 		value, err := runtime.Encode(codec, pod)
@@ -51,7 +51,7 @@ func Seed(ctx context.Context, client kubernetes.Interface, etcd *clientv3.Clien
 			return err
 		}
 		ops = append(ops, clientv3.OpPut("/registry/pods/"+pod.Namespace+"/"+pod.Name, string(value)))
-		if len(ops) == putsInTransaction || i == options.Start+options.Count-1 {
+		if len(ops) == putsPerTransaction || i == options.Start+options.Count-1 {
 			if _, err := etcd.Txn(ctx).Then(ops...).Commit(); err != nil {
 				return fmt.Errorf("etcd: %w", err)
 			}

@@ -61,19 +61,19 @@ func (o SeedOptions) NamespaceOf(i int) string { return o.Namespaces[i%len(o.Nam
 // vary builds Pod i from a template. The result shares unchanged fields with the template.
 func (o SeedOptions) vary(template *corev1.Pod, i int, now time.Time) *corev1.Pod {
 	pod := *template
-	like := shownPod(o.PodName(i), i)
-	pod.Name, pod.Namespace, pod.UID = like.Name, o.NamespaceOf(i), uuid.NewUUID()
-	pod.Labels = like.Labels
+	variant := displayOnlyPod(o.PodName(i), i)
+	pod.Name, pod.Namespace, pod.UID = variant.Name, o.NamespaceOf(i), uuid.NewUUID()
+	pod.Labels = variant.Labels
 	// From seconds to weeks, so that ages differ.
 	age := time.Duration(1+i*7919%(21*24*3600)) * time.Second
 	pod.CreationTimestamp = metav1.NewTime(now.Add(-age))
 	pod.Spec.Containers = append([]corev1.Container{}, template.Spec.Containers...)
-	pod.Spec.Containers[0].Image = like.Spec.Containers[0].Image
-	shown := conditionOf(i)
-	if scheduled := shown.phase != corev1.PodPending || shown.reason != ""; scheduled && len(o.Nodes) > 0 {
+	pod.Spec.Containers[0].Image = variant.Spec.Containers[0].Image
+	state := conditionOf(i)
+	if scheduled := state.phase != corev1.PodPending || state.reason != ""; scheduled && len(o.Nodes) > 0 {
 		pod.Spec.NodeName = o.Nodes[i%len(o.Nodes)]
 	}
-	pod.Status = shown.status(pod.Spec, pod.UID, pod.CreationTimestamp, i)
+	pod.Status = state.status(pod.Spec, pod.UID, pod.CreationTimestamp, i)
 	return &pod
 }
 

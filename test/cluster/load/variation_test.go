@@ -9,11 +9,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-var seeding = SeedOptions{Namespaces: []string{"a", "b"}, Prefix: "x-", Nodes: []string{"node-1", "node-2", "node-3"}}
+var seedOptions = SeedOptions{Namespaces: []string{"a", "b"}, Prefix: "x-", Nodes: []string{"node-1", "node-2", "node-3"}}
 
-func seeded(i int) *corev1.Pod { return seeding.vary(shownPod("template", 0), i, time.Unix(1e9, 0)) }
+func seededPod(i int) *corev1.Pod {
+	return seedOptions.vary(displayOnlyPod("template", 0), i, time.Unix(1e9, 0))
+}
 
-func TestTheWeightsAreHundred(t *testing.T) {
+func TestWeightsSumTo100(t *testing.T) {
 	total := 0
 	for _, c := range conditions {
 		total += c.weight
@@ -44,7 +46,7 @@ func TestEveryHundredPodsShowAllConditions(t *testing.T) {
 func TestSeededPodsDiffer(t *testing.T) {
 	names, nodes, images, shapes := map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for i := range 1000 {
-		pod := seeded(i)
+		pod := seededPod(i)
 		names[pod.Namespace+"/"+pod.Name] = true
 		nodes[pod.Spec.NodeName] = true
 		images[pod.Spec.Containers[0].Image] = true
@@ -62,31 +64,31 @@ func TestSeededPodsDiffer(t *testing.T) {
 }
 
 func TestTheSameNumberGivesTheSamePod(t *testing.T) {
-	one, two := seeded(4711), seeded(4711)
-	if one.UID == two.UID {
-		t.Error("the UID must differ: it tells a re-creation")
+	first, second := seededPod(4711), seededPod(4711)
+	if first.UID == second.UID {
+		t.Error("a recreated Pod must have a new UID")
 	}
-	if one.Name != two.Name || one.Namespace != two.Namespace || one.Status.Phase != two.Status.Phase || one.Spec.NodeName != two.Spec.NodeName {
-		t.Errorf("%v and %v", one, two)
+	if first.Name != second.Name || first.Namespace != second.Namespace || first.Status.Phase != second.Status.Phase || first.Spec.NodeName != second.Spec.NodeName {
+		t.Errorf("%v and %v", first, second)
 	}
-	if one.Name != "x-"+appName(4711)+"-004711" || one.Namespace != "b" {
-		t.Errorf("%s/%s", one.Namespace, one.Name)
+	if first.Name != "x-"+appName(4711)+"-004711" || first.Namespace != "b" {
+		t.Errorf("%s/%s", first.Namespace, first.Name)
 	}
 }
 
 func TestVaryLeavesTheTemplateAlone(t *testing.T) {
-	template := shownPod("template", 0)
+	template := displayOnlyPod("template", 0)
 	before := template.DeepCopy()
-	seeding.vary(template, 17, time.Now())
+	seedOptions.vary(template, 17, time.Now())
 	if template.Name != before.Name || template.Spec.Containers[0].Image != before.Spec.Containers[0].Image || template.Labels["app"] != before.Labels["app"] {
-		t.Error("the next pods would inherit what this one has")
+		t.Error("the template was modified")
 	}
 }
 
-func TestSeededPodsAreShownOnly(t *testing.T) {
+func TestSeededPodsAreDisplayOnly(t *testing.T) {
 	for i := range 100 {
-		pod := seeded(i)
-		if pod.Labels[kubelet.ShownOnlyLabel] == "" {
+		pod := seededPod(i)
+		if pod.Labels[kubelet.DisplayOnlyLabel] == "" {
 			t.Fatal("a kubelet would run it")
 		}
 		if *pod.Spec.TerminationGracePeriodSeconds != 0 {
@@ -97,7 +99,7 @@ func TestSeededPodsAreShownOnly(t *testing.T) {
 
 func TestStatusesAreConsistent(t *testing.T) {
 	for i := range 100 {
-		pod := seeded(i)
+		pod := seededPod(i)
 		status := pod.Status
 		if pod.Spec.NodeName == "" {
 			if status.Phase != corev1.PodPending || len(status.ContainerStatuses) != 0 || status.Conditions[0].Status != corev1.ConditionFalse {
@@ -143,7 +145,7 @@ func TestAPlanIsDecidedByItsSeed(t *testing.T) {
 	}
 }
 
-func TestAPlanTouchesOnlyWhatLives(t *testing.T) {
+func TestPlanChangesOnlyExistingObjects(t *testing.T) {
 	p, live, counts := newPlan(3), map[int]bool{}, ChurnCounts{}
 	for range 2000 {
 		op, i := p.step()
@@ -158,11 +160,11 @@ func TestAPlanTouchesOnlyWhatLives(t *testing.T) {
 	}
 }
 
-func TestKindsCanAllBeMade(t *testing.T) {
+func TestKinds(t *testing.T) {
 	if kinds := Kinds(); !slices.IsSorted(kinds) || !slices.Contains(kinds, "pods") || !slices.Contains(kinds, "deployments") {
 		t.Errorf("kinds %v", kinds)
 	}
 	if *deployment(1).Spec.Replicas != 0 {
-		t.Error("the load of deployments must not be their pods")
+		t.Error("Deployments must have no replicas")
 	}
 }

@@ -33,11 +33,11 @@ const adminToken = "admin-token"
 
 // readyLine holds the connection details for the parent process.
 type readyLine struct {
-	Server      string `json:"server"`
-	Token       string `json:"token"`
-	CAFile      string `json:"caFile"`
-	Version     string `json:"version"`
-	ReadyMillis int64  `json:"readyMillis"`
+	Server  string `json:"server"`
+	Token   string `json:"token"`
+	CAFile  string `json:"caFile"`
+	Version string `json:"version"`
+	ReadyMs int64  `json:"readyMillis"`
 }
 
 func main() {
@@ -64,12 +64,12 @@ func run(dir string) error {
 	if err != nil {
 		return err
 	}
-	flags, err := flagsOf(dir, etcdURL, listener.Addr().(*net.TCPAddr).Port)
+	flags, err := prepareFlags(dir, etcdURL, listener.Addr().(*net.TCPAddr).Port)
 	if err != nil {
 		return err
 	}
-	ended := make(chan error, 1)
-	if err := startServer(ctx, flags, listener, ended); err != nil {
+	exited := make(chan error, 1)
+	if err := startServer(ctx, flags, listener, exited); err != nil {
 		return fmt.Errorf("kube-apiserver: %w", err)
 	}
 	line := readyLine{
@@ -79,7 +79,7 @@ func run(dir string) error {
 	if err := waitUntilReady(line); err != nil {
 		return err
 	}
-	line.ReadyMillis = time.Since(start).Milliseconds()
+	line.ReadyMs = time.Since(start).Milliseconds()
 	if err := json.NewEncoder(os.Stdout).Encode(line); err != nil {
 		return err
 	}
@@ -93,11 +93,11 @@ func run(dir string) error {
 	case <-closed:
 		cancel()
 		select {
-		case <-ended:
+		case <-exited:
 		case <-time.After(5 * time.Second):
 		}
 		return nil
-	case err := <-ended:
+	case err := <-exited:
 		return fmt.Errorf("kube-apiserver ended by itself: %w", err)
 	}
 }
@@ -128,7 +128,7 @@ func startEtcd(dir string) (string, func(), error) {
 	}
 }
 
-func flagsOf(dir, etcdURL string, port int) ([]string, error) {
+func prepareFlags(dir, etcdURL string, port int) ([]string, error) {
 	tokens, key := filepath.Join(dir, "tokens.csv"), filepath.Join(dir, "service-account.key")
 	if err := os.WriteFile(tokens, []byte(adminToken+`,admin,1,"system:masters"`+"\n"), 0o600); err != nil {
 		return nil, err
@@ -160,7 +160,7 @@ func writeKey(file string) error {
 	return os.WriteFile(file, pem.EncodeToMemory(block), 0o600)
 }
 
-func startServer(ctx context.Context, args []string, listener net.Listener, ended chan<- error) error {
+func startServer(ctx context.Context, args []string, listener net.Listener, exited chan<- error) error {
 	run := options.NewServerRunOptions()
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	sets := run.Flags()
@@ -181,7 +181,7 @@ func startServer(ctx context.Context, args []string, listener net.Listener, ende
 	if errs := completed.Validate(); len(errs) > 0 {
 		return errors.Join(errs...)
 	}
-	go func() { ended <- apiserver.Run(ctx, completed) }()
+	go func() { exited <- apiserver.Run(ctx, completed) }()
 	return nil
 }
 
@@ -192,13 +192,13 @@ func waitUntilReady(line readyLine) error {
 	}
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(certificate)
-	client := &http.Client{Timeout: 5 * time.Second, Transport: trusting(roots)}
+	client := &http.Client{Timeout: 5 * time.Second, Transport: newTransport(roots)}
 	defer client.CloseIdleConnections()
 	for deadline := time.Now().Add(90 * time.Second); ; time.Sleep(50 * time.Millisecond) {
-		answer, err := client.Get(line.Server + "/readyz")
+		resp, err := client.Get(line.Server + "/readyz")
 		if err == nil {
-			answer.Body.Close()
-			if answer.StatusCode == http.StatusOK {
+			resp.Body.Close()
+			if resp.StatusCode == http.StatusOK {
 				return nil
 			}
 		}
@@ -215,7 +215,7 @@ func orStatus(err error) error {
 	return err
 }
 
-func trusting(roots *x509.CertPool) *http.Transport {
+func newTransport(roots *x509.CertPool) *http.Transport {
 	return &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}
 }
 

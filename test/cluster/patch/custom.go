@@ -28,33 +28,33 @@ func (w *warnings) AddWarning(_, text string) { w.texts = append(w.texts, text) 
 
 // validateCustomResource decodes and validates an object like the server, as an update if Old
 // is set. Metadata is not validated.
-func custom(asked question) answer {
+func validateCustomResource(req request) response {
 	var external v1.JSONSchemaProps
-	if err := json.Unmarshal(asked.Schema, &external); err != nil {
-		return answer{Error: "schema: " + err.Error()}
+	if err := json.Unmarshal(req.Schema, &external); err != nil {
+		return response{Error: "schema: " + err.Error()}
 	}
 	var internal apiextensions.JSONSchemaProps
 	if err := v1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, &internal, nil); err != nil {
-		return answer{Error: "schema: " + err.Error()}
+		return response{Error: "schema: " + err.Error()}
 	}
 	schema, err := structural.NewStructural(&internal)
 	if err != nil {
-		return answer{Error: "structural: " + err.Error()}
+		return response{Error: "structural: " + err.Error()}
 	}
-	object, unknown, err := read(asked.Document, schema)
+	object, unknown, err := decode(req.Document, schema)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	read := answer{Document: object, Unknown: unknown}
+	result := response{Document: object, Unknown: unknown}
 	var old map[string]any
-	if len(asked.Old) > 0 {
-		if err := utiljson.Unmarshal(asked.Old, &old); err != nil {
-			return answer{Error: "old: " + err.Error()}
+	if len(req.Old) > 0 {
+		if err := utiljson.Unmarshal(req.Old, &old); err != nil {
+			return response{Error: "old: " + err.Error()}
 		}
 	}
 	validator, _, err := validation.NewSchemaValidator(&internal)
 	if err != nil {
-		return answer{Error: "validator: " + err.Error()}
+		return response{Error: "validator: " + err.Error()}
 	}
 	var errs field.ErrorList
 	var celOptions []schemacel.Option
@@ -69,10 +69,10 @@ func custom(asked question) answer {
 	if old == nil || len(listtype.ValidateListSetsAndMaps(nil, schema, old)) == 0 {
 		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, schema, object)...)
 	}
-	read.Errors = texts(errs)
+	result.Errors = errorMessages(errs)
 	rules := schemacel.NewValidator(schema, true, celconfig.PerCallLimit)
 	if rules == nil {
-		return read
+		return result
 	}
 	var oldValue any
 	if old != nil {
@@ -80,14 +80,14 @@ func custom(asked question) answer {
 	}
 	collected := &warnings{}
 	ctx := warning.WithWarningRecorder(context.Background(), collected)
-	failed, _ := rules.Validate(ctx, nil, schema, object, oldValue, celconfig.RuntimeCELCostBudget, celOptions...)
-	read.Rules = texts(failed)
-	read.Warnings = collected.texts
-	return read
+	ruleErrs, _ := rules.Validate(ctx, nil, schema, object, oldValue, celconfig.RuntimeCELCostBudget, celOptions...)
+	result.Rules = errorMessages(ruleErrs)
+	result.Warnings = collected.texts
+	return result
 }
 
 // decode prunes and defaults, in the server's order.
-func read(raw json.RawMessage, schema *structural.Structural) (map[string]any, []string, error) {
+func decode(raw json.RawMessage, schema *structural.Structural) (map[string]any, []string, error) {
 	var object map[string]any
 	if err := utiljson.Unmarshal(raw, &object); err != nil {
 		return nil, nil, err
@@ -102,10 +102,10 @@ func read(raw json.RawMessage, schema *structural.Structural) (map[string]any, [
 	return object, append(unknown, paths...), nil
 }
 
-func texts(errs field.ErrorList) []string {
-	found := make([]string, 0, len(errs))
+func errorMessages(errs field.ErrorList) []string {
+	messages := make([]string, 0, len(errs))
 	for _, err := range errs {
-		found = append(found, err.Error())
+		messages = append(messages, err.Error())
 	}
-	return found
+	return messages
 }

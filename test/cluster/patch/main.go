@@ -18,7 +18,7 @@ import (
 	"k8s.io/kube-openapi/pkg/validation/spec"
 )
 
-type question struct {
+type request struct {
 	// Kind is "json" for a JSON patch, "apply" for an apply configuration, or
 	// "custom" for a custom resource.
 	Kind     string          `json:"kind"`
@@ -33,7 +33,7 @@ type question struct {
 	Old json.RawMessage `json:"old"`
 }
 
-type answer struct {
+type response struct {
 	Document any `json:"document,omitempty"`
 	// Error is set instead of Document on failure.
 	Error string `json:"error,omitempty"`
@@ -54,11 +54,11 @@ func main() {
 	encoder := json.NewEncoder(out)
 	decoder := json.NewDecoder(in)
 	for decoder.More() {
-		var asked question
-		if err := decoder.Decode(&asked); err != nil {
+		var req request
+		if err := decoder.Decode(&req); err != nil {
 			fail(err)
 		}
-		if err := encoder.Encode(answerTo(asked)); err != nil {
+		if err := encoder.Encode(handle(req)); err != nil {
 			fail(err)
 		}
 		if in.Buffered() == 0 {
@@ -74,55 +74,55 @@ func fail(err error) {
 }
 
 // handle reports a panic in the libraries as an error.
-func answerTo(asked question) (answered answer) {
+func handle(req request) (resp response) {
 	defer func() {
 		if fault := recover(); fault != nil {
-			answered = answer{Error: fmt.Sprintf("panic: %v", fault)}
+			resp = response{Error: fmt.Sprintf("panic: %v", fault)}
 		}
 	}()
-	switch asked.Kind {
+	switch req.Kind {
 	case "json":
-		return patched(asked)
+		return applyJSONPatch(req)
 	case "apply":
-		return applied(asked)
+		return applyConfiguration(req)
 	case "custom":
-		return custom(asked)
+		return validateCustomResource(req)
 	}
-	return answer{Error: "unknown kind " + asked.Kind}
+	return response{Error: "unknown kind " + req.Kind}
 }
 
-func patched(asked question) answer {
-	operations, err := jsonpatch.DecodePatch(asked.Patch)
+func applyJSONPatch(req request) response {
+	operations, err := jsonpatch.DecodePatch(req.Patch)
 	if err != nil {
-		return answer{Error: "undecodable: " + err.Error()}
+		return response{Error: "undecodable: " + err.Error()}
 	}
-	document, err := operations.Apply(asked.Document)
+	document, err := operations.Apply(req.Document)
 	if err != nil {
-		return answer{Error: err.Error()}
+		return response{Error: err.Error()}
 	}
-	return answer{Document: json.RawMessage(document)}
+	return response{Document: json.RawMessage(document)}
 }
 
-func applied(asked question) answer {
+func applyConfiguration(req request) response {
 	var schemas map[string]*spec.Schema
-	if err := json.Unmarshal(asked.Schemas, &schemas); err != nil {
-		return answer{Error: "schemas: " + err.Error()}
+	if err := json.Unmarshal(req.Schemas, &schemas); err != nil {
+		return response{Error: "schemas: " + err.Error()}
 	}
 	converter, err := managedfields.NewTypeConverter(schemas, false)
 	if err != nil {
-		return answer{Error: "converter: " + err.Error()}
+		return response{Error: "converter: " + err.Error()}
 	}
 	live, configuration := &unstructured.Unstructured{}, &unstructured.Unstructured{}
-	if err := utiljson.Unmarshal(asked.Document, &live.Object); err != nil {
-		return answer{Error: "document: " + err.Error()}
+	if err := utiljson.Unmarshal(req.Document, &live.Object); err != nil {
+		return response{Error: "document: " + err.Error()}
 	}
-	if err := utiljson.Unmarshal(asked.Patch, &configuration.Object); err != nil {
-		return answer{Error: "configuration: " + err.Error()}
+	if err := utiljson.Unmarshal(req.Patch, &configuration.Object); err != nil {
+		return response{Error: "configuration: " + err.Error()}
 	}
 	configuration.SetGroupVersionKind(live.GroupVersionKind())
 	merged, err := patch.ApplyStructuredMergeDiff(converter, live, configuration)
 	if err != nil {
-		return answer{Error: "error applying patch: " + err.Error()}
+		return response{Error: "error applying patch: " + err.Error()}
 	}
-	return answer{Document: merged.(*unstructured.Unstructured).Object}
+	return response{Document: merged.(*unstructured.Unstructured).Object}
 }

@@ -29,27 +29,27 @@ type access struct {
 	ClusterRoleBindings []*rbacv1.ClusterRoleBinding `json:"clusterRoleBindings"`
 }
 
-func authorize(asked *access) answer {
+func authorize(req *access) response {
 	_, roles := validation.NewTestRuleResolver(
-		asked.Roles, asked.RoleBindings, asked.ClusterRoles, asked.ClusterRoleBindings,
+		req.Roles, req.RoleBindings, req.ClusterRoles, req.ClusterRoleBindings,
 	)
 	decision, reason, err := rbac.New(roles, roles, roles, roles).Authorize(
 		context.Background(),
 		authorizer.AttributesRecord{
-			User:            &user.DefaultInfo{Name: asked.User, Groups: asked.Groups},
-			Verb:            asked.Verb,
-			APIGroup:        asked.Group,
+			User:            &user.DefaultInfo{Name: req.User, Groups: req.Groups},
+			Verb:            req.Verb,
+			APIGroup:        req.Group,
 			APIVersion:      "*",
-			Resource:        asked.Resource,
-			Subresource:     asked.Subresource,
-			Namespace:       asked.Namespace,
-			Name:            asked.Name,
-			Path:            asked.Path,
-			ResourceRequest: asked.Path == "",
+			Resource:        req.Resource,
+			Subresource:     req.Subresource,
+			Namespace:       req.Namespace,
+			Name:            req.Name,
+			Path:            req.Path,
+			ResourceRequest: req.Path == "",
 		},
 	)
 	if err != nil {
-		return answer{Errors: []string{err.Error()}}
+		return response{Errors: []string{err.Error()}}
 	}
-	return answer{Allowed: decision == authorizer.DecisionAllow, Reason: reason}
+	return response{Allowed: decision == authorizer.DecisionAllow, Reason: reason}
 }

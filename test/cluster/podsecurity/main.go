@@ -15,7 +15,7 @@ import (
 )
 
 // request holds a Pod, an access check or namespace labels.
-type question struct {
+type request struct {
 	Pod *corev1.Pod `json:"pod"`
 	// Level and Version select the Pod Security standard.
 	Level   string `json:"level"`
@@ -30,7 +30,7 @@ type question struct {
 	Labels map[string]string `json:"labels"`
 }
 
-type answer struct {
+type response struct {
 	// Detail is empty if the Pod is allowed.
 	Detail  string   `json:"detail,omitempty"`
 	Policy  string   `json:"policy,omitempty"`
@@ -52,11 +52,11 @@ func main() {
 		fail(err)
 	}
 	for decoder.More() {
-		var asked question
-		if err := decoder.Decode(&asked); err != nil {
+		var req request
+		if err := decoder.Decode(&req); err != nil {
 			fail(err)
 		}
-		if err := encoder.Encode(answerTo(evaluator, asked)); err != nil {
+		if err := encoder.Encode(handle(evaluator, req)); err != nil {
 			fail(err)
 		}
 		if in.Buffered() == 0 {
@@ -71,42 +71,42 @@ func fail(err error) {
 	os.Exit(1)
 }
 
-func answerTo(evaluator policy.Evaluator, asked question) answer {
+func handle(evaluator policy.Evaluator, req request) response {
 	switch {
-	case asked.Access != nil:
-		return authorize(asked.Access)
-	case asked.LimitRange != nil:
-		return limit(asked.LimitRange, asked.Pod)
-	case asked.Quota != nil:
-		return charge(asked.Quota, asked.Pod)
-	case asked.Pod != nil:
-		return evaluate(evaluator, asked)
+	case req.Access != nil:
+		return authorize(req.Access)
+	case req.LimitRange != nil:
+		return applyLimitRange(req.LimitRange, req.Pod)
+	case req.Quota != nil:
+		return checkQuota(req.Quota, req.Pod)
+	case req.Pod != nil:
+		return evaluate(evaluator, req)
 	default:
-		return readPolicy(asked.Labels)
+		return readPolicy(req.Labels)
 	}
 }
 
-func evaluate(evaluator policy.Evaluator, asked question) answer {
-	version, err := api.ParseVersion(asked.Version)
+func evaluate(evaluator policy.Evaluator, req request) response {
+	version, err := api.ParseVersion(req.Version)
 	if err != nil {
-		return answer{Errors: []string{err.Error()}}
+		return response{Errors: []string{err.Error()}}
 	}
-	held := api.LevelVersion{Level: api.Level(asked.Level), Version: version}
+	level := api.LevelVersion{Level: api.Level(req.Level), Version: version}
 	result := policy.AggregateCheckResults(
-		evaluator.EvaluatePod(held, &asked.Pod.ObjectMeta, &asked.Pod.Spec),
+		evaluator.EvaluatePod(level, &req.Pod.ObjectMeta, &req.Pod.Spec),
 	)
-	return answer{Detail: result.ForbiddenDetail()}
+	return response{Detail: result.ForbiddenDetail()}
 }
 
-func readPolicy(labels map[string]string) answer {
-	free := api.LevelVersion{Level: api.LevelPrivileged, Version: api.LatestVersion()}
-	read, errs := api.PolicyToEvaluate(labels, api.Policy{Enforce: free, Audit: free, Warn: free})
+func readPolicy(labels map[string]string) response {
+	privileged := api.LevelVersion{Level: api.LevelPrivileged, Version: api.LatestVersion()}
+	parsed, errs := api.PolicyToEvaluate(labels, api.Policy{Enforce: privileged, Audit: privileged, Warn: privileged})
 	texts := make([]string, 0, len(errs))
 	for _, err := range errs {
 		texts = append(texts, err.Error())
 	}
-	return answer{
-		Policy: fmt.Sprintf("%s %s %s", read.Enforce.String(), read.Audit.String(), read.Warn.String()),
+	return response{
+		Policy: fmt.Sprintf("%s %s %s", parsed.Enforce.String(), parsed.Audit.String(), parsed.Warn.String()),
 		Errors: texts,
 	}
 }

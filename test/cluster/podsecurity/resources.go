@@ -13,27 +13,27 @@ import (
 )
 
 // applyLimitRange applies the defaults of a LimitRange and then validates the Pod.
-func limit(limits *corev1.LimitRange, pod *corev1.Pod) answer {
+func applyLimitRange(limits *corev1.LimitRange, pod *corev1.Pod) response {
 	internal := &core.Pod{}
 	if err := conversion.Convert_v1_Pod_To_core_Pod(pod.DeepCopy(), internal, nil); err != nil {
-		return answer{Errors: []string{err.Error()}}
+		return response{Errors: []string{err.Error()}}
 	}
 	if err := limitranger.PodMutateLimitFunc(limits, internal); err != nil {
-		return answer{Errors: []string{err.Error()}}
+		return response{Errors: []string{err.Error()}}
 	}
-	filled := &corev1.Pod{}
-	if err := conversion.Convert_core_Pod_To_v1_Pod(internal, filled, nil); err != nil {
-		return answer{Errors: []string{err.Error()}}
+	defaulted := &corev1.Pod{}
+	if err := conversion.Convert_core_Pod_To_v1_Pod(internal, defaulted, nil); err != nil {
+		return response{Errors: []string{err.Error()}}
 	}
-	said := answer{Pod: filled}
+	resp := response{Pod: defaulted}
 	if err := limitranger.PodValidateLimitFunc(limits, internal); err != nil {
-		said.Detail = err.Error()
+		resp.Detail = err.Error()
 	}
-	return said
+	return resp
 }
 
 // checkQuota checks whether a quota allows the Pod to be created.
-func charge(quota *corev1.ResourceQuota, pod *corev1.Pod) answer {
+func checkQuota(quota *corev1.ResourceQuota, pod *corev1.Pod) response {
 	attributes := admission.NewAttributesRecord(
 		pod, nil, corev1.SchemeGroupVersion.WithKind("Pod"), quota.Namespace, pod.Name,
 		corev1.SchemeGroupVersion.WithResource("pods"), "", admission.Create, nil, false,
@@ -42,7 +42,7 @@ func charge(quota *corev1.ResourceQuota, pod *corev1.Pod) answer {
 	evaluator := quotacore.NewPodEvaluator(nil, clock.RealClock{})
 	_, err := resourcequota.CheckRequest([]corev1.ResourceQuota{*quota}, attributes, evaluator, nil)
 	if err != nil {
-		return answer{Detail: err.Error()}
+		return response{Detail: err.Error()}
 	}
-	return answer{Allowed: true}
+	return response{Allowed: true}
 }

@@ -15,18 +15,18 @@ import (
 
 // This range is below the ephemeral ports (from 32768 on Linux and 49152 on macOS).
 const (
-	lowestLasting  = 20000
-	highestLasting = 32000
+	minStablePort = 20000
+	maxStablePort = 32000
 )
 
 // ListenStable listens on a port that must survive a restart. Port 0 picks a non-ephemeral
 // port, which no outgoing connection can take while the server is down.
-func ListenLasting(host string, port int, patience time.Duration) (*net.TCPListener, error) {
+func ListenStable(host string, port int, timeout time.Duration) (*net.TCPListener, error) {
 	if port != 0 {
-		return Listen(host, port, patience)
+		return Listen(host, port, timeout)
 	}
-	for deadline := time.Now().Add(patience); ; {
-		listener, err := Listen(host, lowestLasting+rand.IntN(highestLasting-lowestLasting), 0)
+	for deadline := time.Now().Add(timeout); ; {
+		listener, err := Listen(host, minStablePort+rand.IntN(maxStablePort-minStablePort), 0)
 		if err == nil || !errors.Is(err, syscall.EADDRINUSE) || time.Now().After(deadline) {
 			return listener, err
 		}
@@ -35,8 +35,8 @@ func ListenLasting(host string, port int, patience time.Duration) (*net.TCPListe
 
 // Listen listens on host:port, or on any free port for 0. It retries a busy port until the
 // timeout, because the previous process may still be exiting.
-func Listen(host string, port int, patience time.Duration) (*net.TCPListener, error) {
-	deadline := time.Now().Add(patience)
+func Listen(host string, port int, timeout time.Duration) (*net.TCPListener, error) {
+	deadline := time.Now().Add(timeout)
 	for {
 		listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.ParseIP(host), Port: port})
 		if err == nil {
@@ -91,7 +91,7 @@ func (r *Reservation) Release() { unix.Close(r.socket) }
 
 // ExternalAddress returns the host's first non-loopback IPv4 address, or "". The API server
 // rejects loopback addresses in EndpointSlices and in its Pod proxy.
-func OuterAddress() string {
+func ExternalAddress() string {
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {
 		return ""

@@ -12,9 +12,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-func listen(t *testing.T, port int, patience time.Duration) *net.TCPListener {
+func listen(t *testing.T, port int, timeout time.Duration) *net.TCPListener {
 	t.Helper()
-	listener, err := Listen("127.0.0.1", port, patience)
+	listener, err := Listen("127.0.0.1", port, timeout)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +22,7 @@ func listen(t *testing.T, port int, patience time.Duration) *net.TCPListener {
 	return listener
 }
 
-func TestABusyPortIsNamed(t *testing.T) {
+func TestBusyPortError(t *testing.T) {
 	port := Number(listen(t, 0, 0))
 	_, err := Listen("127.0.0.1", port, 0)
 	if !errors.Is(err, syscall.EADDRINUSE) || !strings.Contains(err.Error(), "in use by another process") {
@@ -30,7 +30,7 @@ func TestABusyPortIsNamed(t *testing.T) {
 	}
 }
 
-func TestAPortThatGetsFreeInTimeIsTaken(t *testing.T) {
+func TestListenRetriesBusyPort(t *testing.T) {
 	first := listen(t, 0, 0)
 	time.AfterFunc(100*time.Millisecond, func() { first.Close() })
 	second := listen(t, Number(first), 5*time.Second)
@@ -39,33 +39,33 @@ func TestAPortThatGetsFreeInTimeIsTaken(t *testing.T) {
 	}
 }
 
-func TestLastingPortsAreBelowThoseOfOutgoingConnections(t *testing.T) {
+func TestStablePortsAreNotEphemeral(t *testing.T) {
 	for range 50 {
-		listener, err := ListenLasting("127.0.0.1", 0, time.Second)
+		listener, err := ListenStable("127.0.0.1", 0, time.Second)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer listener.Close()
-		if port := Number(listener); port < lowestLasting || port >= highestLasting {
+		if port := Number(listener); port < minStablePort || port >= maxStablePort {
 			t.Errorf("port %d", port)
 		}
 	}
 }
 
-func TestALastingPortCanBeTakenAgain(t *testing.T) {
-	first, err := ListenLasting("127.0.0.1", 0, time.Second)
+func TestStablePortCanBeReopened(t *testing.T) {
+	first, err := ListenStable("127.0.0.1", 0, time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}
 	first.Close()
-	second, err := ListenLasting("127.0.0.1", Number(first), 0)
+	second, err := ListenStable("127.0.0.1", Number(first), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	second.Close()
 }
 
-func TestAReservedPortGoesToNobodyElse(t *testing.T) {
+func TestReservationIsExclusive(t *testing.T) {
 	reserved, err := Reserve()
 	if err != nil {
 		t.Fatal(err)
@@ -118,8 +118,8 @@ func TestAServerThatSharesThePortGetsTheConnections(t *testing.T) {
 	got.Close()
 }
 
-func TestTheOuterAddressIsNotLoopback(t *testing.T) {
-	address := OuterAddress()
+func TestExternalAddressIsNotLoopback(t *testing.T) {
+	address := ExternalAddress()
 	if address == "" {
 		t.Skip("this machine has loopback only")
 	}

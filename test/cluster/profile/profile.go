@@ -39,20 +39,20 @@ func (p Profile) Flags() []string {
 
 // MergeFlags appends extra flags, which override single-valued ones. Feature gates and the
 // runtime configuration are joined, so that changing one gate keeps the profile's others.
-func MergeFlags(ours, extra []string) []string {
-	merged := append([]string{}, ours...)
+func MergeFlags(base, extra []string) []string {
+	merged := append([]string{}, base...)
 	for _, flag := range extra {
 		name, value, _ := strings.Cut(flag, "=")
-		at := -1
+		index := -1
 		if name == "--feature-gates" || name == "--runtime-config" {
-			for i, have := range merged {
-				if strings.HasPrefix(have, name+"=") {
-					at = i
+			for i, existing := range merged {
+				if strings.HasPrefix(existing, name+"=") {
+					index = i
 				}
 			}
 		}
-		if at >= 0 {
-			merged[at] += "," + value
+		if index >= 0 {
+			merged[index] += "," + value
 		} else {
 			merged = append(merged, flag)
 		}

@@ -7,9 +7,9 @@ import (
 )
 
 func TestParseAcceptsTheNamedProfilesOnly(t *testing.T) {
-	for name, good := range map[string]bool{"default": true, "all": true, "": false, "All": false, "alpha": false} {
+	for name, valid := range map[string]bool{"default": true, "all": true, "": false, "All": false, "alpha": false} {
 		got, err := Parse(name)
-		if (err == nil) != good || good && string(got) != name {
+		if (err == nil) != valid || valid && string(got) != name {
 			t.Errorf("Parse(%q) = %q, %v", name, got, err)
 		}
 	}
@@ -21,7 +21,7 @@ func TestDefaultServesWhatAStockServerServes(t *testing.T) {
 	}
 }
 
-func TestAllNamesItsAlphaGatesSingly(t *testing.T) {
+func TestAllListsAlphaGates(t *testing.T) {
 	flags := strings.Join(All.Flags(), " ")
 	for _, want := range []string{"api/all=true", "AllBeta=true", "ShardedListAndWatch=true", "GenericWorkload=true"} {
 		if !strings.Contains(flags, want) {
@@ -36,7 +36,7 @@ func TestAllNamesItsAlphaGatesSingly(t *testing.T) {
 func TestMergeFlags(t *testing.T) {
 	for _, test := range []struct {
 		name              string
-		ours, extra, want []string
+		base, extra, want []string
 	}{
 		{"nothing extra", []string{"--v=0"}, nil, []string{"--v=0"}},
 		{"a single value comes last and wins", []string{"--v=0"}, []string{"--v=4"}, []string{"--v=0", "--v=4"}},
@@ -45,7 +45,7 @@ func TestMergeFlags(t *testing.T) {
 		{"the runtime configuration is joined", []string{"--runtime-config=api/all=true"}, []string{"--runtime-config=batch/v1=false"},
 			[]string{"--runtime-config=api/all=true,batch/v1=false"}},
 	} {
-		if got := MergeFlags(test.ours, test.extra); !slices.Equal(got, test.want) {
+		if got := MergeFlags(test.base, test.extra); !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %v, want %v", test.name, got, test.want)
 		}
 	}

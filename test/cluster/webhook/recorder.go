@@ -14,7 +14,7 @@ import (
 )
 
 // Bounds memory use if a test never clears the records.
-const remembered = 10000
+const maxRecords = 10000
 
 // Record is one received request.
 type Record struct {
@@ -31,19 +31,19 @@ type Record struct {
 //	PUT    /_answers?path=PATH     sets the Response for PATH
 //	DELETE /_answers               restores the default responses
 type Recorder struct {
-	mu      sync.Mutex
-	seen    []Record
-	answers map[string]Answer
+	mu        sync.Mutex
+	records   []Record
+	responses map[string]Response
 }
 
-func NewRecorder() *Recorder { return &Recorder{answers: map[string]Answer{}} }
+func NewRecorder() *Recorder { return &Recorder{responses: map[string]Response{}} }
 
 func (rec *Recorder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/_requests":
 		rec.serveRequests(w, r)
 	case "/_answers":
-		rec.serveAnswers(w, r)
+		rec.serveResponses(w, r)
 	default:
 		rec.serveReview(w, r)
 	}
@@ -53,12 +53,12 @@ func (rec *Recorder) serveRequests(w http.ResponseWriter, r *http.Request) {
 	rec.mu.Lock()
 	defer rec.mu.Unlock()
 	if r.Method == http.MethodDelete {
-		rec.seen = nil
+		rec.records = nil
 		return
 	}
 	prefix := r.URL.Query().Get("path")
 	found := []Record{}
-	for _, record := range rec.seen {
+	for _, record := range rec.records {
 		if strings.HasPrefix(record.Path, prefix) {
 			found = append(found, record)
 		}
@@ -66,21 +66,21 @@ func (rec *Recorder) serveRequests(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, found)
 }
 
-func (rec *Recorder) serveAnswers(w http.ResponseWriter, r *http.Request) {
+func (rec *Recorder) serveResponses(w http.ResponseWriter, r *http.Request) {
 	rec.mu.Lock()
 	defer rec.mu.Unlock()
 	switch r.Method {
 	case http.MethodPut:
-		var answer Answer
-		if err := json.NewDecoder(r.Body).Decode(&answer); err != nil {
+		var resp Response
+		if err := json.NewDecoder(r.Body).Decode(&resp); err != nil {
 			http.Error(w, "not an answer: "+err.Error(), http.StatusBadRequest)
 			return
 		}
-		rec.answers[r.URL.Query().Get("path")] = answer
+		rec.responses[r.URL.Query().Get("path")] = resp
 	case http.MethodDelete:
-		rec.answers = map[string]Answer{}
+		rec.responses = map[string]Response{}
 	default:
-		writeJSON(w, rec.answers)
+		writeJSON(w, rec.responses)
 	}
 }
 
@@ -90,31 +90,31 @@ func (rec *Recorder) serveReview(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "not an AdmissionReview", http.StatusBadRequest)
 		return
 	}
-	answer := rec.remember(r, review)
+	resp := rec.record(r, review)
 	select {
 	case <-r.Context().Done():
 		return
-	case <-time.After(answer.delay()):
+	case <-time.After(resp.delay()):
 	}
-	if answer.HTTPStatus != 0 {
-		w.WriteHeader(answer.HTTPStatus)
-		_, _ = io.WriteString(w, answer.Body) // the caller is gone if this fails
+	if resp.HTTPStatus != 0 {
+		w.WriteHeader(resp.HTTPStatus)
+		_, _ = io.WriteString(w, resp.Body) // the caller is gone if this fails
 		return
 	}
-	writeJSON(w, admissionv1.AdmissionReview{TypeMeta: review.TypeMeta, Response: answer.response(review.Request)})
+	writeJSON(w, admissionv1.AdmissionReview{TypeMeta: review.TypeMeta, Response: resp.toAdmissionResponse(review.Request)})
 }
 
-func (rec *Recorder) remember(r *http.Request, review *admissionv1.AdmissionReview) Answer {
+func (rec *Recorder) record(r *http.Request, review *admissionv1.AdmissionReview) Response {
 	rec.mu.Lock()
 	defer rec.mu.Unlock()
-	rec.seen = append(rec.seen, Record{time.Now(), r.URL.Path, r.Host, review})
-	if len(rec.seen) > remembered {
-		rec.seen = rec.seen[len(rec.seen)-remembered:]
+	rec.records = append(rec.records, Record{time.Now(), r.URL.Path, r.Host, review})
+	if len(rec.records) > maxRecords {
+		rec.records = rec.records[len(rec.records)-maxRecords:]
 	}
-	if answer, ok := rec.answers[r.URL.Path]; ok {
-		return answer
+	if resp, ok := rec.responses[r.URL.Path]; ok {
+		return resp
 	}
-	return answerByPath(r.URL.Path, review.Request)
+	return responseForPath(r.URL.Path, review.Request)
 }
 
 func writeJSON(w http.ResponseWriter, value any) {

@@ -27,26 +27,26 @@ func review(object string) []byte {
 
 func send(t *testing.T, recorder *Recorder, method, path string, body []byte) *httptest.ResponseRecorder {
 	t.Helper()
-	answer := httptest.NewRecorder()
-	recorder.ServeHTTP(answer, httptest.NewRequest(method, path, bytes.NewReader(body)))
-	return answer
+	resp := httptest.NewRecorder()
+	recorder.ServeHTTP(resp, httptest.NewRequest(method, path, bytes.NewReader(body)))
+	return resp
 }
 
-func ask(t *testing.T, recorder *Recorder, path, object string) *admissionv1.AdmissionResponse {
+func admit(t *testing.T, recorder *Recorder, path, object string) *admissionv1.AdmissionResponse {
 	t.Helper()
-	answer := send(t, recorder, http.MethodPost, path, review(object))
+	resp := send(t, recorder, http.MethodPost, path, review(object))
 	got := admissionv1.AdmissionReview{}
-	if err := json.Unmarshal(answer.Body.Bytes(), &got); err != nil || got.Response == nil {
-		t.Fatalf("%s: code %d, %v, %s", path, answer.Code, err, answer.Body)
+	if err := json.Unmarshal(resp.Body.Bytes(), &got); err != nil || got.Response == nil {
+		t.Fatalf("%s: code %d, %v, %s", path, resp.Code, err, resp.Body)
 	}
 	if got.Kind != "AdmissionReview" || got.Response.UID != "uid-1" {
-		t.Errorf("%s: the answer is not to the question: %+v", path, got)
+		t.Errorf("%s: the response does not match the request: %+v", path, got)
 	}
 	return got.Response
 }
 
-func TestAPathSaysWhatTheWebhookDoes(t *testing.T) {
-	const plain, labelled = `{"metadata":{"name":"a"}}`, `{"metadata":{"labels":{"x":"y"}}}`
+func TestResponseForPath(t *testing.T) {
+	const plain, labeled = `{"metadata":{"name":"a"}}`, `{"metadata":{"labels":{"x":"y"}}}`
 	for _, test := range []struct {
 		path, object string
 		allowed      bool
@@ -59,13 +59,13 @@ func TestAPathSaysWhatTheWebhookDoes(t *testing.T) {
 		{path: "/deny", object: plain, code: 403},
 		{path: "/deny/some/name", object: plain, code: 403},
 		{path: "/warn", object: plain, allowed: true, warnings: 1},
-		{path: "/mutate-3", object: labelled, allowed: true, patch: `[{"op":"add","path":"/metadata/labels/testbed-3","value":"3"}]`},
+		{path: "/mutate-3", object: labeled, allowed: true, patch: `[{"op":"add","path":"/metadata/labels/testbed-3","value":"3"}]`},
 		{path: "/mutate-3", object: plain, allowed: true,
 			patch: `[{"op":"add","path":"/metadata/labels","value":{}},{"op":"add","path":"/metadata/labels/testbed-3","value":"3"}]`},
 		{path: "/bad-patch", object: plain, allowed: true, patch: `[{"op":"remove","path":"/no/such/field"}]`},
 		{path: "/slow-1ms", object: plain, allowed: true},
 	} {
-		got := ask(t, NewRecorder(), test.path, test.object)
+		got := admit(t, NewRecorder(), test.path, test.object)
 		if got.Allowed != test.allowed || string(got.Patch) != test.patch || len(got.Warnings) != test.warnings {
 			t.Errorf("%s: got %+v, patch %s", test.path, got, got.Patch)
 		}
@@ -89,9 +89,9 @@ func TestBrokenWebhooks(t *testing.T) {
 		{"/", "not an AdmissionReview", []byte("nonsense"), 400},
 		{"/", "not an AdmissionReview", []byte(`{"kind":"AdmissionReview"}`), 400},
 	} {
-		answer := send(t, NewRecorder(), http.MethodPost, test.path, test.sent)
-		if answer.Code != test.code || !strings.Contains(answer.Body.String(), test.body) {
-			t.Errorf("%s: got %d %s", test.path, answer.Code, answer.Body)
+		resp := send(t, NewRecorder(), http.MethodPost, test.path, test.sent)
+		if resp.Code != test.code || !strings.Contains(resp.Body.String(), test.body) {
+			t.Errorf("%s: got %d %s", test.path, resp.Code, resp.Body)
 		}
 	}
 }
@@ -100,20 +100,20 @@ func TestASlowWebhookEndsWithItsCaller(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
 	defer cancel()
 	request := httptest.NewRequest(http.MethodPost, "/slow-1h", bytes.NewReader(review("{}"))).WithContext(ctx)
-	began := time.Now()
+	start := time.Now()
 	NewRecorder().ServeHTTP(httptest.NewRecorder(), request)
-	if waited := time.Since(began); waited > 5*time.Second {
+	if waited := time.Since(start); waited > 5*time.Second {
 		t.Errorf("it held its caller for %v", waited)
 	}
 }
 
-func TestASetAnswerComesBeforeThePath(t *testing.T) {
+func TestConfiguredResponseOverridesPath(t *testing.T) {
 	for _, test := range []struct {
-		name, answer string
-		check        func(*admissionv1.AdmissionResponse) bool
+		name, resp string
+		check      func(*admissionv1.AdmissionResponse) bool
 	}{
-		{"refused without a status", `{"allowed":false}`, func(r *admissionv1.AdmissionResponse) bool { return !r.Allowed && r.Result == nil }},
-		{"refused with code 200", `{"allowed":false,"status":{"code":200,"message":"m"}}`,
+		{"denied without a status", `{"allowed":false}`, func(r *admissionv1.AdmissionResponse) bool { return !r.Allowed && r.Result == nil }},
+		{"denied with code 200", `{"allowed":false,"status":{"code":200,"message":"m"}}`,
 			func(r *admissionv1.AdmissionResponse) bool {
 				return !r.Allowed && r.Result.Code == 200 && r.Result.Message == "m"
 			}},
@@ -121,33 +121,33 @@ func TestASetAnswerComesBeforeThePath(t *testing.T) {
 			func(r *admissionv1.AdmissionResponse) bool {
 				return r.Allowed && strings.Contains(string(r.Patch), "remove")
 			}},
-		{"a patch that is none", `{"patchRaw":"nonsense"}`, func(r *admissionv1.AdmissionResponse) bool { return string(r.Patch) == "nonsense" }},
+		{"an invalid patch", `{"patchRaw":"nonsense"}`, func(r *admissionv1.AdmissionResponse) bool { return string(r.Patch) == "nonsense" }},
 		{"warnings and audit annotations", `{"warnings":["w"],"auditAnnotations":{"k":"v"}}`,
 			func(r *admissionv1.AdmissionResponse) bool {
 				return r.Warnings[0] == "w" && r.AuditAnnotations["k"] == "v"
 			}},
 	} {
 		recorder := NewRecorder()
-		if code := send(t, recorder, http.MethodPut, "/_answers?path=/deny/h", []byte(test.answer)).Code; code != http.StatusOK {
+		if code := send(t, recorder, http.MethodPut, "/_answers?path=/deny/h", []byte(test.resp)).Code; code != http.StatusOK {
 			t.Fatalf("%s: code %d", test.name, code)
 		}
-		if got := ask(t, recorder, "/deny/h", "{}"); !test.check(got) {
+		if got := admit(t, recorder, "/deny/h", "{}"); !test.check(got) {
 			t.Errorf("%s: got %+v", test.name, got)
 		}
 		send(t, recorder, http.MethodDelete, "/_answers", nil)
-		if got := ask(t, recorder, "/deny/h", "{}"); got.Allowed || got.Result.Code != 403 {
-			t.Errorf("%s: the answer stayed", test.name)
+		if got := admit(t, recorder, "/deny/h", "{}"); got.Allowed || got.Result.Code != 403 {
+			t.Errorf("%s: the response was not reset", test.name)
 		}
 	}
 	if code := send(t, NewRecorder(), http.MethodPut, "/_answers?path=/h", []byte("nonsense")).Code; code != http.StatusBadRequest {
-		t.Errorf("nonsense was taken as an answer: %d", code)
+		t.Errorf("an invalid response was accepted: %d", code)
 	}
 }
 
-func TestRequestsAreRemembered(t *testing.T) {
+func TestRequestsAreRecorded(t *testing.T) {
 	recorder := NewRecorder()
-	ask(t, recorder, "/a/h", "{}")
-	ask(t, recorder, "/b/h", "{}")
+	admit(t, recorder, "/a/h", "{}")
+	admit(t, recorder, "/b/h", "{}")
 	for query, want := range map[string]int{"": 2, "?path=/b": 1, "?path=/c": 0} {
 		got := []Record{}
 		if err := json.Unmarshal(send(t, recorder, http.MethodGet, "/_requests"+query, nil).Body.Bytes(), &got); err != nil || len(got) != want {
@@ -162,15 +162,15 @@ func TestRequestsAreRemembered(t *testing.T) {
 
 func TestMemoryIsBounded(t *testing.T) {
 	recorder := NewRecorder()
-	recorder.seen = make([]Record, remembered)
-	ask(t, recorder, "/last", "{}")
-	if len(recorder.seen) != remembered || recorder.seen[remembered-1].Path != "/last" {
-		t.Errorf("%d records", len(recorder.seen))
+	recorder.records = make([]Record, maxRecords)
+	admit(t, recorder, "/last", "{}")
+	if len(recorder.records) != maxRecords || recorder.records[maxRecords-1].Path != "/last" {
+		t.Errorf("%d records", len(recorder.records))
 	}
 }
 
-func TestAServiceNeedsAnOuterAddress(t *testing.T) {
-	err := MakeService(context.Background(), nil, "hooks", "hook", "", 0)
+func TestServiceNeedsExternalAddress(t *testing.T) {
+	err := CreateService(context.Background(), nil, "hooks", "hook", "", 0)
 	if err == nil || !strings.Contains(err.Error(), "no address beyond loopback") {
 		t.Errorf("got %v", err)
 	}

@@ -28,29 +28,29 @@ type Server struct {
 }
 
 // Start serves on the given ports; 0 takes any free one.
-func Start(authority *pki.Authority, port, servicePort int) (*Server, error) {
-	const patience = 5 * time.Second
-	loopback, err := ports.ListenLasting("127.0.0.1", port, patience)
+func Start(ca *pki.CA, port, servicePort int) (*Server, error) {
+	const timeout = 5 * time.Second
+	loopback, err := ports.ListenStable("127.0.0.1", port, timeout)
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Recorder: NewRecorder(), Port: ports.Number(loopback), ServiceIP: ports.OuterAddress()}
+	s := &Server{Recorder: NewRecorder(), Port: ports.Number(loopback), ServiceIP: ports.ExternalAddress()}
 	s.URL = fmt.Sprintf("https://127.0.0.1:%d", s.Port)
 	addresses := []net.IP{net.IPv4(127, 0, 0, 1)}
 	listeners := []net.Listener{loopback}
 	if s.ServiceIP != "" {
-		outer, err := ports.ListenLasting(s.ServiceIP, servicePort, patience)
+		external, err := ports.ListenStable(s.ServiceIP, servicePort, timeout)
 		if err != nil {
 			loopback.Close()
 			return nil, err
 		}
-		s.ServicePort = ports.Number(outer)
+		s.ServicePort = ports.Number(external)
 		addresses = append(addresses, net.ParseIP(s.ServiceIP))
-		listeners = append(listeners, outer)
+		listeners = append(listeners, external)
 	}
-	config := authority.ServerTLSForAnyName(addresses...)
+	config := ca.ServerTLSForAnyName(addresses...)
 	s.server = &http.Server{Handler: s.Recorder, TLSConfig: config,
-		ErrorLog: log.New(io.Discard, "", 0)} // refused handshakes are what some tests want
+		ErrorLog: log.New(io.Discard, "", 0)} // some tests expect failed handshakes
 	for _, listener := range listeners {
 		// Serve returns only when Stop closes the server.
 		go s.server.Serve(tls.NewListener(listener, config))

@@ -17,7 +17,7 @@ const ServicePort = 443
 
 // CreateService creates a namespace, a Service without a selector, and an EndpointSlice for
 // the address. An existing EndpointSlice is updated.
-func MakeService(ctx context.Context, client kubernetes.Interface, namespace, name, address string, port int) error {
+func CreateService(ctx context.Context, client kubernetes.Interface, namespace, name, address string, port int) error {
 	if address == "" {
 		return errors.New("this machine has no address beyond loopback, and EndpointSlices refuse loopback: " +
 			"webhooks can be called by URL here, but not through a Service")

@@ -13,16 +13,16 @@ import (
 	"testing"
 )
 
-func open(t *testing.T, dir string) *Authority {
+func open(t *testing.T, dir string) *CA {
 	t.Helper()
-	authority, err := Open(dir)
+	ca, err := Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return authority
+	return ca
 }
 
-func TestAnAuthorityOpenedAgainIsTheSame(t *testing.T) {
+func TestReopenKeepsCA(t *testing.T) {
 	dir := t.TempDir()
 	first := open(t, dir)
 	if err := first.Issue("admin", "admin", "system:masters"); err != nil {
@@ -45,23 +45,23 @@ func TestAnAuthorityOpenedAgainIsTheSame(t *testing.T) {
 	}
 }
 
-func TestABrokenAuthorityIsNotReplaced(t *testing.T) {
+func TestCorruptCAIsNotReplaced(t *testing.T) {
 	dir := t.TempDir()
-	authority := open(t, dir)
-	if err := os.WriteFile(authority.Path("ca.key"), []byte("no key"), 0o600); err != nil {
+	ca := open(t, dir)
+	if err := os.WriteFile(ca.Path("ca.key"), []byte("no key"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := Open(dir); err == nil {
-		t.Error("clients of the old authority would be locked out without a word")
+		t.Error("a corrupt CA was silently replaced")
 	}
 }
 
 func TestIssuedPairsNameUserAndGroups(t *testing.T) {
-	authority := open(t, t.TempDir())
-	if err := authority.Issue("kcm", "system:kube-controller-manager", "system:masters", "others"); err != nil {
+	ca := open(t, t.TempDir())
+	if err := ca.Issue("kcm", "system:kube-controller-manager", "system:masters", "others"); err != nil {
 		t.Fatal(err)
 	}
-	pair, err := tls.LoadX509KeyPair(authority.Path("kcm.crt"), authority.Path("kcm.key"))
+	pair, err := tls.LoadX509KeyPair(ca.Path("kcm.crt"), ca.Path("kcm.key"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,21 +71,21 @@ func TestIssuedPairsNameUserAndGroups(t *testing.T) {
 		t.Errorf("subject is %v", subject)
 	}
 	for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
-		options := x509.VerifyOptions{Roots: authority.Pool(), KeyUsages: []x509.ExtKeyUsage{usage}}
+		options := x509.VerifyOptions{Roots: ca.Pool(), KeyUsages: []x509.ExtKeyUsage{usage}}
 		if _, err := pair.Leaf.Verify(options); err != nil {
 			t.Errorf("usage %v: %v", usage, err)
 		}
 	}
 	for _, file := range []string{"ca.key", "kcm.key"} {
-		if info, err := os.Stat(authority.Path(file)); err != nil || info.Mode().Perm() != 0o600 {
+		if info, err := os.Stat(ca.Path(file)); err != nil || info.Mode().Perm() != 0o600 {
 			t.Errorf("%s can be read by others: %v %v", file, info.Mode(), err)
 		}
 	}
 }
 
-func TestAServerAnswersUnderAnyName(t *testing.T) {
-	authority := open(t, t.TempDir())
-	listener, err := tls.Listen("tcp", "127.0.0.1:0", authority.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1)))
+func TestServerTLSForAnyName(t *testing.T) {
+	ca := open(t, t.TempDir())
+	listener, err := tls.Listen("tcp", "127.0.0.1:0", ca.ServerTLSForAnyName(net.IPv4(127, 0, 0, 1)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,39 +95,39 @@ func TestAServerAnswersUnderAnyName(t *testing.T) {
 	address := listener.Addr().String()
 	for _, name := range []string{"my-hook.hooks.svc", "other.default.svc", "my-hook.hooks.svc", "localhost", "127.0.0.1"} {
 		// An IP address as server name is verified, but not sent.
-		conn, err := tls.Dial("tcp", address, &tls.Config{RootCAs: authority.Pool(), ServerName: name})
+		conn, err := tls.Dial("tcp", address, &tls.Config{RootCAs: ca.Pool(), ServerName: name})
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
 		conn.Close()
 	}
-	if conn, err := tls.Dial("tcp", address, &tls.Config{RootCAs: authority.Pool(), ServerName: "127.0.0.2"}); err == nil {
+	if conn, err := tls.Dial("tcp", address, &tls.Config{RootCAs: ca.Pool(), ServerName: "127.0.0.2"}); err == nil {
 		conn.Close()
-		t.Error("an address that it was not told is not its own")
+		t.Error("the certificate is valid for an unlisted address")
 	}
 }
 
-func TestCertificatesByNameAreMadeOnce(t *testing.T) {
-	authority := open(t, t.TempDir())
-	first, err := authority.certificateFor("a.b.svc", nil)
+func TestCertificatesAreCached(t *testing.T) {
+	ca := open(t, t.TempDir())
+	first, err := ca.certificateFor("a.b.svc", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := authority.certificateFor("a.b.svc", nil)
+	second, err := ca.certificateFor("a.b.svc", nil)
 	if err != nil || first != second {
 		t.Errorf("made twice (%v)", err)
 	}
 }
 
-func TestMutualTLSRefusesStrangers(t *testing.T) {
-	authority, stranger := open(t, t.TempDir()), open(t, t.TempDir())
-	for _, a := range []*Authority{authority, stranger} {
+func TestMutualTLSRejectsOtherCA(t *testing.T) {
+	ca, otherCA := open(t, t.TempDir()), open(t, t.TempDir())
+	for _, a := range []*CA{ca, otherCA} {
 		if err := a.Issue("node", "test-node"); err != nil {
 			t.Fatal(err)
 		}
 	}
-	config, err := authority.ServerTLS("node", true)
+	config, err := ca.ServerTLS("node", true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,18 +137,18 @@ func TestMutualTLSRefusesStrangers(t *testing.T) {
 	defer server.Close()
 	for _, test := range []struct {
 		name     string
-		of       *Authority
+		issuer   *CA
 		accepted bool
-	}{{"own", authority, true}, {"stranger", stranger, false}} {
-		pair, err := tls.LoadX509KeyPair(test.of.Path("node.crt"), test.of.Path("node.key"))
+	}{{"own", ca, true}, {"stranger", otherCA, false}} {
+		pair, err := tls.LoadX509KeyPair(test.issuer.Path("node.crt"), test.issuer.Path("node.key"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		client := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{
-			RootCAs: authority.Pool(), Certificates: []tls.Certificate{pair}}}}
-		answer, err := client.Get(server.URL)
+			RootCAs: ca.Pool(), Certificates: []tls.Certificate{pair}}}}
+		resp, err := client.Get(server.URL)
 		if err == nil {
-			answer.Body.Close()
+			resp.Body.Close()
 		}
 		if (err == nil) != test.accepted {
 			t.Errorf("%s: %v", test.name, err)

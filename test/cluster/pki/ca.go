@@ -23,7 +23,7 @@ import (
 )
 
 // CA stores its key in a folder, so that existing clients still trust a restarted cluster.
-type Authority struct {
+type CA struct {
 	dir         string
 	certificate *x509.Certificate
 	key         crypto.Signer
@@ -33,12 +33,12 @@ type Authority struct {
 }
 
 // Open loads the CA in dir, or creates one.
-func Open(dir string) (*Authority, error) {
-	a := &Authority{dir: dir, byName: map[string]*tls.Certificate{}}
-	pair, err := tls.LoadX509KeyPair(a.Path("ca.crt"), a.Path("ca.key"))
+func Open(dir string) (*CA, error) {
+	ca := &CA{dir: dir, byName: map[string]*tls.Certificate{}}
+	pair, err := tls.LoadX509KeyPair(ca.Path("ca.crt"), ca.Path("ca.key"))
 	if err == nil {
-		a.certificate, a.key = pair.Leaf, pair.PrivateKey.(crypto.Signer)
-		return a, nil
+		ca.certificate, ca.key = pair.Leaf, pair.PrivateKey.(crypto.Signer)
+		return ca, nil
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the authority in %s cannot be read: %w", dir, err)
@@ -46,37 +46,37 @@ func Open(dir string) (*Authority, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	signed, err := a.sign(&x509.Certificate{
+	signed, err := ca.sign(&x509.Certificate{
 		Subject: pkix.Name{CommonName: "gatehouse-test-ca"}, IsCA: true, BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	})
 	if err != nil {
 		return nil, err
 	}
-	if err := a.write("ca", signed); err != nil {
+	if err := ca.write("ca", signed); err != nil {
 		return nil, err
 	}
-	a.certificate, a.key = signed.Leaf, signed.PrivateKey.(crypto.Signer)
-	return a, nil
+	ca.certificate, ca.key = signed.Leaf, signed.PrivateKey.(crypto.Signer)
+	return ca, nil
 }
 
 // Path returns the path of ca.crt, or of an issued NAME.crt, NAME.key or NAME.pub.
-func (a *Authority) Path(file string) string { return filepath.Join(a.dir, file) }
+func (ca *CA) Path(file string) string { return filepath.Join(ca.dir, file) }
 
 // Pool returns a pool with the CA certificate.
-func (a *Authority) Pool() *x509.CertPool {
+func (ca *CA) Pool() *x509.CertPool {
 	pool := x509.NewCertPool()
-	pool.AddCert(a.certificate)
+	pool.AddCert(ca.certificate)
 	return pool
 }
 
 // Issue writes a key pair that is valid for a client and for a server on this host. An
 // existing pair is kept.
-func (a *Authority) Issue(name, user string, groups ...string) error {
-	if _, err := os.Stat(a.Path(name + ".crt")); err == nil {
+func (ca *CA) Issue(name, user string, groups ...string) error {
+	if _, err := os.Stat(ca.Path(name + ".crt")); err == nil {
 		return nil
 	}
-	pair, err := a.sign(&x509.Certificate{
+	pair, err := ca.sign(&x509.Certificate{
 		Subject:     pkix.Name{CommonName: user, Organization: groups},
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
@@ -87,19 +87,19 @@ func (a *Authority) Issue(name, user string, groups ...string) error {
 	if err != nil {
 		return err
 	}
-	return a.write(name, pair)
+	return ca.write(name, pair)
 }
 
 // ServerTLS uses an issued key pair. If mutual is set, it requires a client certificate from
 // this CA.
-func (a *Authority) ServerTLS(name string, mutual bool) (*tls.Config, error) {
-	pair, err := tls.LoadX509KeyPair(a.Path(name+".crt"), a.Path(name+".key"))
+func (ca *CA) ServerTLS(name string, mutual bool) (*tls.Config, error) {
+	pair, err := tls.LoadX509KeyPair(ca.Path(name+".crt"), ca.Path(name+".key"))
 	if err != nil {
 		return nil, err
 	}
 	config := &tls.Config{Certificates: []tls.Certificate{pair}, NextProtos: []string{"http/1.1"}}
 	if mutual {
-		config.ClientCAs, config.ClientAuth = a.Pool(), tls.RequireAndVerifyClientCert
+		config.ClientCAs, config.ClientAuth = ca.Pool(), tls.RequireAndVerifyClientCert
 	}
 	return config, nil
 }
@@ -107,19 +107,19 @@ func (a *Authority) ServerTLS(name string, mutual bool) (*tls.Config, error) {
 // ServerTLSForAnyName issues a certificate for any requested server name, because only the
 // tests know the NAME.NAMESPACE.svc names of their webhooks. Clients that send no name get a
 // certificate for the given addresses.
-func (a *Authority) ServerTLSForAnyName(addresses ...net.IP) *tls.Config {
+func (ca *CA) ServerTLSForAnyName(addresses ...net.IP) *tls.Config {
 	return &tls.Config{
 		NextProtos: []string{"h2", "http/1.1"},
 		GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-			return a.certificateFor(hello.ServerName, addresses)
+			return ca.certificateFor(hello.ServerName, addresses)
 		},
 	}
 }
 
-func (a *Authority) certificateFor(name string, addresses []net.IP) (*tls.Certificate, error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if pair := a.byName[name]; pair != nil {
+func (ca *CA) certificateFor(name string, addresses []net.IP) (*tls.Certificate, error) {
+	ca.mu.Lock()
+	defer ca.mu.Unlock()
+	if pair := ca.byName[name]; pair != nil {
 		return pair, nil
 	}
 	template := &x509.Certificate{
@@ -132,16 +132,16 @@ func (a *Authority) certificateFor(name string, addresses []net.IP) (*tls.Certif
 	if name != "" {
 		template.DNSNames = []string{name}
 	}
-	pair, err := a.sign(template)
+	pair, err := ca.sign(template)
 	if err != nil {
 		return nil, err
 	}
-	a.byName[name] = pair
+	ca.byName[name] = pair
 	return pair, nil
 }
 
 // sign signs with the CA's key. The CA certificate itself is self-signed.
-func (a *Authority) sign(template *x509.Certificate) (*tls.Certificate, error) {
+func (ca *CA) sign(template *x509.Certificate) (*tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -150,7 +150,7 @@ func (a *Authority) sign(template *x509.Certificate) (*tls.Certificate, error) {
 		return nil, err
 	}
 	template.NotBefore, template.NotAfter = time.Now().Add(-time.Hour), time.Now().AddDate(1, 0, 0)
-	parent, signer := a.certificate, a.key
+	parent, signer := ca.certificate, ca.key
 	if parent == nil {
 		parent, signer = template, key
 	}
@@ -165,7 +165,7 @@ func (a *Authority) sign(template *x509.Certificate) (*tls.Certificate, error) {
 	return &tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key, Leaf: leaf}, nil
 }
 
-func (a *Authority) write(name string, pair *tls.Certificate) error {
+func (ca *CA) write(name string, pair *tls.Certificate) error {
 	key := pair.PrivateKey.(*ecdsa.PrivateKey)
 	private, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
@@ -180,7 +180,7 @@ func (a *Authority) write(name string, pair *tls.Certificate) error {
 		name + ".key": {Type: "EC PRIVATE KEY", Bytes: private},
 		name + ".pub": {Type: "PUBLIC KEY", Bytes: public},
 	} {
-		if err := os.WriteFile(a.Path(file), pem.EncodeToMemory(block), 0o600); err != nil {
+		if err := os.WriteFile(ca.Path(file), pem.EncodeToMemory(block), 0o600); err != nil {
 			return err
 		}
 	}

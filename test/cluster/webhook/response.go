@@ -12,31 +12,31 @@ import (
 )
 
 // Response configures a webhook's response. The zero value allows the request unchanged.
-type Answer struct {
+type Response struct {
 	Allowed          *bool             `json:"allowed,omitempty"` // absent: true
 	Status           *metav1.Status    `json:"status,omitempty"`
 	Patch            json.RawMessage   `json:"patch,omitempty"`    // a JSON patch
-	PatchRaw         string            `json:"patchRaw,omitempty"` // sent as the patch, be it one or not
+	PatchRaw         string            `json:"patchRaw,omitempty"` // sent as the patch, even if invalid
 	Warnings         []string          `json:"warnings,omitempty"`
 	AuditAnnotations map[string]string `json:"auditAnnotations,omitempty"`
-	DelayMillis      int               `json:"delayMillis,omitempty"`
+	DelayMs          int               `json:"delayMillis,omitempty"`
 	// HTTPStatus, if set, is sent with Body instead of an AdmissionReview.
 	HTTPStatus int    `json:"httpStatus,omitempty"`
 	Body       string `json:"body,omitempty"`
 }
 
-func (a Answer) delay() time.Duration { return time.Duration(a.DelayMillis) * time.Millisecond }
+func (r Response) delay() time.Duration { return time.Duration(r.DelayMs) * time.Millisecond }
 
-func (a Answer) response(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+func (r Response) toAdmissionResponse(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 	response := &admissionv1.AdmissionResponse{
-		UID: request.UID, Allowed: a.Allowed == nil || *a.Allowed, Result: a.Status,
-		Warnings: a.Warnings, AuditAnnotations: a.AuditAnnotations,
+		UID: request.UID, Allowed: r.Allowed == nil || *r.Allowed, Result: r.Status,
+		Warnings: r.Warnings, AuditAnnotations: r.AuditAnnotations,
 	}
 	switch {
-	case a.PatchRaw != "":
-		response.Patch = []byte(a.PatchRaw)
-	case len(a.Patch) > 0:
-		response.Patch = a.Patch
+	case r.PatchRaw != "":
+		response.Patch = []byte(r.PatchRaw)
+	case len(r.Patch) > 0:
+		response.Patch = r.Patch
 	}
 	if response.Patch != nil {
 		kind := admissionv1.PatchTypeJSONPatch
@@ -57,32 +57,32 @@ func (a Answer) response(request *admissionv1.AdmissionRequest) *admissionv1.Adm
 //	/invalid    returns JSON that is not an AdmissionReview
 //
 // Any other path allows the request.
-func answerByPath(path string, request *admissionv1.AdmissionRequest) Answer {
+func responseForPath(path string, request *admissionv1.AdmissionRequest) Response {
 	segment, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
 	action, rest, _ := strings.Cut(segment, "-")
 	switch action {
 	case "deny":
 		no := false
-		return Answer{Allowed: &no, Status: &metav1.Status{
+		return Response{Allowed: &no, Status: &metav1.Status{
 			Code: http.StatusForbidden, Message: "denied by the test webhook", Reason: metav1.StatusReasonForbidden}}
 	case "mutate":
-		return Answer{Patch: labelPatch(rest, request)}
+		return Response{Patch: labelPatch(rest, request)}
 	case "bad":
-		return Answer{Patch: json.RawMessage(`[{"op":"remove","path":"/no/such/field"}]`)}
+		return Response{Patch: json.RawMessage(`[{"op":"remove","path":"/no/such/field"}]`)}
 	case "warn":
-		return Answer{Warnings: []string{"a warning of the test webhook"}}
+		return Response{Warnings: []string{"a warning of the test webhook"}}
 	case "slow":
 		delay, err := time.ParseDuration(rest)
 		if err != nil {
 			delay = time.Minute // longer than the longest timeout of a webhook
 		}
-		return Answer{DelayMillis: int(delay.Milliseconds())}
+		return Response{DelayMs: int(delay.Milliseconds())}
 	case "error":
-		return Answer{HTTPStatus: http.StatusInternalServerError, Body: "broken webhook"}
+		return Response{HTTPStatus: http.StatusInternalServerError, Body: "broken webhook"}
 	case "invalid":
-		return Answer{HTTPStatus: http.StatusOK, Body: `{"this is": "no AdmissionReview"}`}
+		return Response{HTTPStatus: http.StatusOK, Body: `{"this is": "no AdmissionReview"}`}
 	}
-	return Answer{}
+	return Response{}
 }
 
 func labelPatch(name string, request *admissionv1.AdmissionRequest) json.RawMessage {
