@@ -2,7 +2,7 @@ import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
 import { isSoak } from './test/support/soak.ts'
 
-// Playwright applies source maps to the stack of every call. Code that Node runs itself has none.
+// Skip Playwright's per-call source map lookup: TypeScript run natively by Node has no source maps.
 Reflect.deleteProperty(Error, 'prepareStackTrace')
 
 /** The main journeys, which `npm test` runs. */
@@ -19,9 +19,9 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   workers: 2,
-  // On a shared machine a test is tried twice (docs/decisions/0010-second-try.md); the report names each that needed it.
+  // Retry once in CI (docs/decisions/0010-second-try.md). The report lists the retried tests.
   retries: process.env.CI ? 1 : 0,
-  // A fault in shared code fails every test, each after a full wait.
+  // Stop early: a bug in shared code would make every test wait for its full timeout.
   maxFailures: 5,
   ...(isSoak ? {} : { grepInvert: /@soak/ }),
   forbidOnly: true,

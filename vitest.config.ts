@@ -71,7 +71,7 @@ export default defineConfig({
           isolate: false,
           testTimeout: 300_000,
           hookTimeout: 300_000,
-          // Four control planes at a time: they wait more than they compute.
+          // Run four control planes at a time, since they are mostly idle.
           maxWorkers: 4,
         },
       },

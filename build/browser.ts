@@ -3,8 +3,7 @@ import { debianChromium } from './chromium.ts'
 import { run, runPackage } from './run-tool.ts'
 
 /**
- * Makes sure that tests have a Chromium: Playwright's own where it can be downloaded, else
- * Debian's package. Returns why there is none, or null.
+ * Installs Chromium if needed, through Playwright or else apt. Returns an error message, or null on success.
  */
 export async function ensureBrowser(): Promise<string | null> {
   if (process.env.GATEHOUSE_CHROMIUM !== undefined || debianChromium() !== undefined) return null

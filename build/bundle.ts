@@ -16,7 +16,7 @@ export async function bundle(): Promise<void> {
   await rm(dist, { recursive: true, force: true })
   const files = await Promise.all([bundleMain(), bundlePolyfills(), bundlePreload(), bundleRenderer()])
   await writeFile(join(dist, 'licences.txt'), licencesFile(await licencesOf(files.flat())))
-  // The in-memory server reads its schemas from beside its worker.
+  // The in-memory server loads its schemas relative to its worker script.
   await cp(join(root, 'main/offline/simulator/schemas'), join(dist, 'main/schemas'), {
     recursive: true,
     filter: name => !name.endsWith('.mjs'),
@@ -25,7 +25,7 @@ export async function bundle(): Promise<void> {
   console.error(`Built dist/ in ${((Date.now() - start) / 1000).toFixed(1)} s.`)
 }
 
-/** Builds when there is no bundle or a source is newer than it. */
+/** Rebuilds if the bundle is missing or older than a source file. */
 export async function bundleIfStale(): Promise<void> {
   if (!existsSync(mark) || (await newestSource()) > (await stat(mark)).mtimeMs) await bundle()
 }
@@ -34,13 +34,13 @@ const common: BuildOptions = {
   bundle: true,
   target: 'node20',
   legalComments: 'none',
-  // Paths in the bundle stay relative where node_modules is a link.
+  // Keeps paths in the bundle relative when node_modules is a symlink.
   preserveSymlinks: true,
   logLevel: 'warning',
   define: { 'process.env.GATEHOUSE_VERSION': JSON.stringify(packageFile.version) },
 }
 
-/** Bundles by esbuild; resolves with the files that went in. */
+/** Runs esbuild and returns the paths of its input files. */
 async function bundleNode(options: BuildOptions): Promise<readonly string[]> {
   const { metafile } = await esbuild({ ...common, ...options, absWorkingDir: root, metafile: true })
   return Object.keys(metafile?.inputs ?? {}).map(name => join(root, name))
@@ -131,7 +131,6 @@ async function bundleRenderer(): Promise<readonly string[]> {
   )
 }
 
-/** Time in milliseconds of the youngest file that goes into the bundle. */
 async function newestSource(): Promise<number> {
   let newest = 0
   for (const folder of ['main', 'renderer', 'preload', 'shared', 'build', 'package-lock.json']) {

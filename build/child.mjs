@@ -1,22 +1,22 @@
-// Runs another program in the place of this one: its signals go on, its exit code comes back.
+// Runs a child process, forwarding signals to it and propagating its exit code.
 import { spawn } from 'node:child_process'
 import { constants } from 'node:os'
 
 let child = null
-/** Exit code of the signal that came, 0 before. */
+/** Exit code for the last signal received, or 0 if there was none. */
 let asked = 0
 
-/** From now on a signal to end goes on to what runs: a supervisor signals this process alone. */
+/** Forwards termination signals to the child, since supervisors signal only the parent process. */
 export function passSignalsOn() {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
     process.on(signal, () => {
       asked = 128 + constants.signals[signal]
-      // On Windows a console tells all its processes, and passing on would be to kill.
+      // On Windows the console signals every attached process, and kill() would force-terminate the child.
       if (process.platform !== 'win32') child?.kill(signal)
     })
 }
 
-/** Runs a program until it ends, and answers with its exit code as shells tell it. */
+/** Runs a program and resolves with its exit code, or 128 + the signal number if it was killed. */
 export function run(program, args, options) {
   if (asked !== 0) return Promise.resolve(asked)
   return new Promise((resolve, reject) => {

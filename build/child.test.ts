@@ -9,7 +9,7 @@ import { reportBudget } from '#test/support/budget.ts'
 const folder = mkdtempSync(join(tmpdir(), 'child-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Starts a launcher of this script, and answers with how it ends. */
+/** Runs `script` through a launcher process. */
 function launched(script: string) {
   const [inner, outer] = [join(folder, 'inner.mjs'), join(folder, 'outer.mjs')]
   writeFileSync(inner, script)

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 
-/** Debian's Chromium, where it is installed; the one without a window first, which takes a fifth less time. */
+/** Finds Debian's Chromium. Prefers the headless shell, which is about 20% faster. */
 export function debianChromium(): string | undefined {
   return ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(path => existsSync(path))
 }
@@ -8,8 +8,8 @@ export function debianChromium(): string | undefined {
 const executablePath = process.env.GATEHOUSE_CHROMIUM ?? debianChromium()
 
 /**
- * How tests, benchmarks and screenshots launch Chromium: the one named, Debian's, or Playwright's
- * own; as root and without a GPU, and quiet towards the network.
+ * Chromium options for tests, benchmarks and screenshots. The flags allow running as root without a GPU and
+ * disable background network traffic.
  */
 export const launchOptions = {
   ...(executablePath === undefined ? {} : { executablePath }),

@@ -4,7 +4,7 @@ import type { TestCase, TestResult } from '@playwright/test/reporter'
 import type { TestModule } from 'vitest/node'
 import { root } from './root.ts'
 
-/** A Vitest and Playwright reporter that appends each test file's seconds to test-results/durations.tsv. */
+/** A Vitest and Playwright reporter that appends each test file's duration to test-results/durations.tsv. */
 export default class DurationReporter {
   readonly #durationsMs = new Map<string, number>()
 

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 const packagesOf = file => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {})
 
 /**
- * The locked packages that a Node for this platform and architecture needs, and that are not installed.
- * npm silently skips an optional native package if its `engines` or `cpu` excludes the Node that runs npm.
+ * Returns the locked packages that this platform and architecture need but are not installed. npm silently
+ * skips an optional native package if its `engines` or `cpu` excludes the running Node.
  */
 export function missingPackages(root, platform, arch) {
   const locked = packagesOf(join(root, 'package-lock.json'))

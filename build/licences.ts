@@ -1,11 +1,8 @@
-/**
- * The licences of what is bundled: found from the files a bundle was made of, so that the list
- * is of what ships and not of what is installed.
- */
+/** Collects third-party licenses from the bundle's input files, so that only shipped packages are listed. */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** Licences whose only demand on a bundle is that their text comes with it. */
+/** Licenses that only require their text to be distributed with the bundle. */
 const allowed: ReadonlySet<string> = new Set([
   '0BSD',
   'Apache-2.0',
@@ -29,13 +26,13 @@ const notices: Readonly<Record<string, string>> = {
 export interface Licensed {
   readonly name: string
   readonly version: string
-  /** SPDX expression of its package.json. */
+  /** SPDX expression from package.json. */
   readonly licence: string
-  /** Texts of its licence and notice files. */
+  /** Contents of the license and notice files. */
   readonly text: string
 }
 
-/** Folders of the packages that the files belong to, sorted. */
+/** Returns the sorted root folders of the packages that contain `files`. */
 export function packageFolders(files: Iterable<string>): readonly string[] {
   const folders = new Set<string>()
   for (const file of files) {
@@ -45,10 +42,7 @@ export function packageFolders(files: Iterable<string>): readonly string[] {
   return [...folders].sort()
 }
 
-/**
- * Licence of one installed package.
- * @throws when it names none, one outside the list, or brings no text
- */
+/** @throws if the package's license is undeclared, not allowed, or has no text */
 export async function licenceOf(folder: string): Promise<Licensed> {
   const own = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>
   const name = `${String(own.name)} ${String(own.version)}`
@@ -61,7 +55,7 @@ export async function licenceOf(folder: string): Promise<Licensed> {
   return { name: String(own.name), version: String(own.version), licence, text }
 }
 
-/** True for a licence of the list, or an expression that needs no other. */
+/** Whether an SPDX expression can be satisfied with allowed licenses. */
 export function isAllowed(expression: string): boolean {
   const bare = expression.replace(/^\((.*)\)$/, '$1')
   if (bare.includes(' OR ')) return bare.split(' OR ').some(isAllowed)
@@ -77,7 +71,7 @@ async function licenceText(folder: string): Promise<string> {
   return texts.map(text => text.trim().replaceAll('\r\n', '\n')).join('\n\n')
 }
 
-/** The file that ships: a list of the packages, then each text once with those it is for. */
+/** Lists the packages, followed by each distinct license text and the packages that use it. */
 export function licencesFile(packages: readonly Licensed[]): string {
   const byText = new Map<string, Licensed[]>()
   for (const one of packages) byText.set(one.text, [...(byText.get(one.text) ?? []), one])
@@ -89,7 +83,7 @@ export function licencesFile(packages: readonly Licensed[]): string {
   return `Gatehouse contains the packages below. Electron and Chromium bring their own licences beside\nthe program: LICENSE.electron.txt and LICENSES.chromium.html. The descriptions of the API’s types\nin main/schemas are those of Kubernetes (Apache-2.0, https://github.com/kubernetes/kubernetes).\n\n${list.join('\n')}\n\n${texts.join('\n')}`
 }
 
-/** Licences of the packages that the files of a bundle come from, by name. */
+/** Returns the licenses of the packages that contain `files`, sorted by package name. */
 export async function licencesOf(files: Iterable<string>): Promise<readonly Licensed[]> {
   const found = new Map<string, Licensed>()
   const refused: string[] = []

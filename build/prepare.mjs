@@ -22,7 +22,7 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 /** The build needs type stripping (23.6); system CA certificates need 24.5. */
 const oldestNode = [24, 5]
 
-/** npm packages that hold a Node binary and nothing else: no install script is needed. */
+/** npm packages that contain only a Node binary and need no install script. */
 const nodePackages = JSON.parse(readFileSync(join(root, 'build', 'nodePackages.json'), 'utf8'))
 
 const ownNode = { node: process.execPath, env: process.env, arch: process.arch }

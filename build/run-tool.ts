@@ -5,7 +5,7 @@ import { root } from './root.ts'
 
 export interface Finished {
   readonly code: number
-  /** Standard output and error in the order they came. */
+  /** Interleaved stdout and stderr. */
   readonly output: string
   readonly seconds: number
 }
@@ -13,11 +13,11 @@ export interface Finished {
 interface ToolOptions {
   readonly env?: Readonly<Record<string, string>>
   readonly cwd?: string
-  /** Kept instead of shown. */
+  /** Capture the output without printing it. */
   readonly quiet?: boolean
 }
 
-/** Runs a program to its end. A program that cannot be started counts as failed, with the reason. */
+/** Runs a program to completion. A spawn error is reported as exit code 1, with the reason in `output`. */
 export function run(command: string, args: readonly string[], options: ToolOptions = {}): Promise<Finished> {
   const start = Date.now()
   return new Promise(resolve => {
@@ -40,7 +40,7 @@ export function run(command: string, args: readonly string[], options: ToolOptio
   })
 }
 
-/** Runs the script of an installed package on this Node. Windows cannot spawn the shims in .bin. */
+/** Runs a package's bin script with the current Node, because Windows cannot spawn the shims in .bin. */
 export function runPackage(
   bin: string,
   args: readonly string[],

@@ -1,6 +1,5 @@
-// Entry of every npm script. Plain JavaScript, so that it runs on the Node a fresh machine has
-// (20 or newer): it installs what is missing, says so, and hands over to build/tasks/*.ts on a
-// current Node.
+// Entry point of every npm script. Installs missing dependencies, then runs the task on a recent Node.
+// Written in plain JavaScript so that it starts on Node 20.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

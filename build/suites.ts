@@ -16,7 +16,7 @@ import {
 
 const results = join(root, 'test-results')
 const testEnv = {
-  // Tests start the program hundreds of times. Compiled once, it starts in half the time.
+  // Tests start the app hundreds of times. The compile cache halves the startup time.
   NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
   // Several control planes run at once. With one thread each, they use a sixth less CPU time.
   ...(process.env.GATEHOUSE_SOAK === '1' ? {} : { GOMAXPROCS: '1' }),
@@ -24,7 +24,7 @@ const testEnv = {
 const failedOnce: Totals = { passed: 0, failed: 1, skipped: 0 }
 const crashed: Totals = { ...failedOnce, failures: ['Vitest reported an error outside the tests'] }
 
-/** More failed files than this are not a stall, so they are not retried. */
+/** Above this many failed files, the cause is unlikely to be transient, so nothing is retried. */
 const maxRetriedFiles = 4
 
 /** Runs one Vitest project. In CI, failed live files run once more (docs/decisions/0010-second-try.md). */
@@ -51,7 +51,7 @@ async function runVitest(
     '--reporter=json',
     `--outputFile.json=${report}`,
   ]
-  // Without colors, a figure's line starts with `figure`, which the benchmarks look for.
+  // Disable colors, because the benchmarks parse lines that start with `figure`.
   const { code, output } = await runPackage(
     'vitest',
     ['run', `--project=${project}*`, ...reporters, ...filters],
@@ -66,7 +66,7 @@ async function runVitest(
   return { files: files ?? [], hasCrashed: files === null || (code !== 0 && !isExplained) }
 }
 
-/** Runs Playwright projects. Without a browser that is a failure with the reason, not a skip. */
+/** Runs Playwright projects. A missing browser counts as a failure. */
 export async function playwright(
   projects: readonly ('journeys' | 'sample' | 'realistic' | 'platform' | 'cluster')[],
   filters: readonly string[],

@@ -26,7 +26,6 @@ export function add(a: Totals, b: Totals): Totals {
   }
 }
 
-/** The closing line that every run of tests ends with. */
 export function closingLine({ passed, failed, skipped }: Totals): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`
 }
@@ -141,7 +140,7 @@ function firstError({ results }: JSONReportTest): string {
   return `${location ? ` (${basename(location.file)}:${location.line})` : ''}: ${text}`
 }
 
-/** Totals of `go test -json` lines; only leaves count, not the tests that hold subtests. */
+/** Totals of `go test -json` output. Only leaf tests count, not their parents. */
 export function goTotals(output: string): Totals {
   const results = new Map<string, string>()
   const parents = new Set<string>()

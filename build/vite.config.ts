@@ -6,9 +6,9 @@ import { root } from './root.ts'
 export default defineConfig({
   root: join(root, 'renderer'),
   base: './',
-  // Every element is made by renderer/platform/jsx, which marks hidden characters.
+  // The custom JSX runtime makes hidden Unicode characters visible.
   plugins: [react({ jsxImportSource: '#jsx' })],
-  // No file is inlined: the page's policy allows our own files and nothing else.
+  // Assets are not inlined, because the Content Security Policy blocks data URLs.
   build: {
     outDir: join(root, 'dist/renderer'),
     emptyOutDir: true,

@@ -6,7 +6,7 @@ import { runDesktop } from './hosts/electron/desktop.ts'
 import { settingsFolder } from './platform/settings/folder.ts'
 
 runDesktop({
-  // dist/main/index.js, in the project as in the packaged app.
+  // This file is bundled to dist/main/index.js, both in a checkout and in the packaged app.
   dist: join(import.meta.dirname, '..'),
   folder: settingsFolder(process.env, process.platform),
   engine: async version => {

@@ -1,15 +1,14 @@
-/** Reads Electron’s archive format, so that what ships is judged by other code than packed it. */
+/** An asar reader, independent of the packer so that it can verify the packer's output. */
 import { createHash } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
 
-/** One file of an archive. */
 export interface Packed {
-  /** Path in the archive, with slashes and without a leading one. */
+  /** Relative path with forward slashes. */
   readonly path: string
   readonly content: Buffer
-  /** Its hash is the one that the header promises. */
+  /** Whether the content matches the hash in the header. */
   readonly isIntact: boolean
 }
 
@@ -21,9 +20,9 @@ const fileEntry = z.object({
 const folderEntry = z.object({ files: z.record(z.string(), z.unknown()) })
 
 /**
- * The files of an archive, by path. The header is JSON behind four little-endian lengths, of
- * which the second is the header’s and the fourth the JSON’s.
- * @throws for links, unpacked files and entries without a hash: we pack none
+ * Returns the archive's files, sorted by path. The JSON header follows four little-endian integers: the
+ * second is the header size and the fourth is the JSON length.
+ * @throws on links, unpacked files and entries without a hash, which our archives never contain
  */
 export async function readAsar(archive: string): Promise<readonly Packed[]> {
   const bytes = await readFile(archive)
@@ -46,7 +45,6 @@ export async function readAsar(archive: string): Promise<readonly Packed[]> {
   return packed.sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
-/** Writes the files below a folder. */
 export async function extract(packed: readonly Packed[], folder: string): Promise<void> {
   for (const { path, content } of packed) {
     await mkdir(dirname(join(folder, path)), { recursive: true })

@@ -1,5 +1,5 @@
 /**
- * Tells electron-builder that the packages are in the bundles already; else it would copy every
- * dependency of package.json into the archive, whatever `files` says.
+ * Dependencies are already bundled. Returning false stops electron-builder from copying them into the
+ * archive, which it otherwise does regardless of `files`.
  */
 export default () => false

@@ -21,7 +21,7 @@ it.skipIf(process.platform === 'win32').each([
 ] as const)(
   'the %s removal script with the argument %s removes the link: %s',
   (format, argument, removes) => {
-    // The function stands in for the system's tool, and ends the script before it changes anything.
+    // Stub update-alternatives so that the script exits before it changes anything.
     const script = `update-alternatives() { echo "$1"; exit; }\n${readFileSync(scripts[format].afterRemove, 'utf8')}`
     const { stdout, stderr } = spawnSync('bash', ['-c', script, 'postun', argument], { encoding: 'utf8' })
     expect({ stdout, stderr }).toEqual({ stdout: removes ? '--remove\n' : '', stderr: '' })

@@ -5,12 +5,11 @@ import { root } from '../root.ts'
 
 export type Section = Readonly<Record<string, unknown>>
 
-/** electron-builder.yml. */
 export async function configuration(): Promise<Section> {
   return parse(await readFile(join(root, 'electron-builder.yml'), 'utf8')) as Section
 }
 
-/** Writes electron-builder.yml with these changes on top; null takes a section away. */
+/** Writes a copy of electron-builder.yml with overrides applied. A null value removes a section. */
 export async function writeConfiguration(file: string, changes: Section): Promise<void> {
   const changed: Record<string, unknown> = { ...(await configuration()) }
   for (const [name, value] of Object.entries(changes)) {

@@ -1,6 +1,6 @@
 import type { Packed } from './asar.ts'
 
-/** Most bytes of the archive, with the terminal and charts in it, and room for what edits. */
+/** Size limit for the archive, with some room for growth. */
 export const archiveBudget = 12 * 1024 * 1024
 
 const required = [
@@ -15,7 +15,6 @@ const required = [
   'dist/renderer/index.html',
 ]
 
-/** Kinds of files that a bundle is made of. */
 const shipped = /(^LICENSE|^package\.json|^dist\/.*\.(js|cjs|css|html|svg|png|woff2|wasm|txt|json|json\.gz))$/
 const forbidden: readonly (readonly [RegExp, string])[] = [
   [/(^|\/)node_modules\//, 'an installed package'],
@@ -48,13 +47,12 @@ const metadata = [
   'main',
 ]
 
-/** What is known of the machine that built, and must not be found in what it built. */
 export interface BuildPlace {
-  /** The project’s folder and others whose names would tell where it was built. */
+  /** Paths on the build machine that must not leak into the bundles. */
   readonly folders: readonly string[]
 }
 
-/** What is wrong with an archive, one sentence each; nothing when it may ship. */
+/** Returns one message for each problem in the archive. */
 export function contentFaults(packed: readonly Packed[], place: BuildPlace): readonly string[] {
   const faults: string[] = []
   const paths = new Set(packed.map(({ path }) => path))
@@ -78,7 +76,7 @@ function codeFaults({ path, content }: Packed, place: BuildPlace): readonly stri
   if (/[#@] ?sourceMappingURL=/.test(text)) faults.push(`${path} names a source map`)
   for (const folder of place.folders) if (text.includes(folder)) faults.push(`${path} names ${folder}`)
   if (path.startsWith('dist/renderer/') || path.startsWith('dist/preload/')) {
-    // The page’s policy would refuse these; code that tries is code that fails. A method may be called eval.
+    // The Content Security Policy would block these at runtime. Methods named `eval` are allowed.
     if (/(?<!\.)\beval\s*\((?![^()]*\)\s*\{)|\bnew Function\b|\bFunction\s*\(\s*["'`]/.test(text))
       faults.push(`${path} makes code of text`)
     if (/\bdocument\.write\b|\.insertAdjacentHTML\b|\.outerHTML\s*=[^=]/.test(text))

@@ -15,7 +15,7 @@ const fuseOfOption: Readonly<Record<string, FuseV1Options>> = {
   grantFileProtocolExtraPrivileges: FuseV1Options.GrantFileProtocolExtraPrivileges,
 }
 
-/** The fuses that electron-builder.yml asks for, with this build's changes on top. */
+/** Returns the fuses configured in electron-builder.yml, with overrides applied. */
 export async function wantedFuses(changes: Section): Promise<ReadonlyMap<FuseV1Options, boolean>> {
   const { electronFuses } = await configuration()
   const fuses = { ...(electronFuses as Section), ...(changes.electronFuses as Section) }
@@ -44,7 +44,7 @@ export async function isDummy(program: string): Promise<boolean> {
   }
 }
 
-/** Programs of the unpacked apps below electron-builder’s output folder. */
+/** Finds the executables of the unpacked apps in electron-builder's output folder. */
 export async function packedPrograms(release: string): Promise<readonly string[]> {
   const folders = (await readdir(release)).filter(name => /(-unpacked|^mac.*)$/.test(name))
   return folders
@@ -54,7 +54,7 @@ export async function packedPrograms(release: string): Promise<readonly string[]
     .filter(existsSync)
 }
 
-/** What is wrong with the fuses of a program, one line each. */
+/** Returns one message for each fuse that differs from the configuration. */
 export async function wrongFuses(program: string, changes: Section = {}): Promise<readonly string[]> {
   const wire = await getCurrentFuseWire(program)
   return [...(await wantedFuses(changes))].flatMap(([fuse, on]) => {

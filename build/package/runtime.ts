@@ -2,15 +2,15 @@ import { chmod, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 /**
- * The place of the fuses as Electron ships it: a mark to find it by, version, length, and a digit
- * for each fuse. It lets the step that sets them run here too.
+ * Electron's default fuse wire: sentinel, version, length, and one digit per fuse. Lets the fuse step run on
+ * the dummy executable.
  */
 const unsetFuses = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u0009101100010'
 
-/** First line of the program of a made-up runtime; a real Electron never begins so. */
+/** Identifies the dummy executable. */
 export const dummyMark = '#!/bin/sh\n# Not Electron: a stand-in that holds its place in an unpacked app.\n'
 
-/** Makes a folder in the shape of Electron for Linux that holds no Electron. */
+/** Creates a placeholder with the layout of Electron's Linux distribution. */
 export async function dummyRuntime(folder: string): Promise<string> {
   await rm(folder, { recursive: true, force: true })
   await mkdir(join(folder, 'locales'), { recursive: true })

@@ -1,9 +1,9 @@
 /**
- * Signing comes from the environment alone, by electron-builder’s own variables: CSC_LINK and
- * CSC_KEY_PASSWORD (macOS, Windows), WIN_CSC_LINK and WIN_CSC_KEY_PASSWORD, and for Apple’s notary
- * APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER. Nothing of it stands in the project.
- * @param say told what will not be signed
- * @returns what the `mac` section of electron-builder.yml gets on top
+ * Configures signing from electron-builder's environment variables: CSC_LINK and CSC_KEY_PASSWORD (macOS,
+ * Windows), WIN_CSC_LINK and WIN_CSC_KEY_PASSWORD, and APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER
+ * for notarization.
+ * @param warn called if the build will not be signed or notarized
+ * @returns overrides for the `mac` section of electron-builder.yml
  */
 export function macSigning(
   platform: NodeJS.Platform,
@@ -19,7 +19,7 @@ export function macSigning(
   }
   if (!has('CSC_LINK') && !has('CSC_NAME')) {
     say('The app is NOT signed beyond this machine’s own mark, nor notarised: no CSC_LINK or CSC_NAME.')
-    // The hardened runtime loads only libraries of one team, and this mark has none.
+    // The hardened runtime loads only libraries with a matching team ID, and ad hoc signatures have none.
     return { identity: '-', hardenedRuntime: false, notarize: false }
   }
   if (has('APPLE_API_KEY') && has('APPLE_API_KEY_ID') && has('APPLE_API_ISSUER')) return { notarize: true }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import packageFile from '../../package.json' with { type: 'json' }
 import { root } from '../root.ts'
 
-/** All that a packaged package.json needs: Electron reads `main`, the system the names. */
+/** The package.json fields that Electron and the operating system need. */
 export function minimalPackage(): Readonly<Record<string, string>> {
   const { name, version, description, license, author, type, main } = packageFile
   return {
@@ -15,12 +15,12 @@ export function minimalPackage(): Readonly<Record<string, string>> {
     author,
     type,
     main,
-    // By this name the desktops of Linux join the window and its entry.
+    // Linux desktops use this name to match the window to its desktop entry.
     desktopName: 'gatehouse.desktop',
   }
 }
 
-/** Copies the bundles, a package.json without dependencies, and our licence to `folder`. */
+/** Copies the bundles, a package.json without dependencies, and the license to `folder`. */
 export async function stage(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true })
   await mkdir(folder, { recursive: true })

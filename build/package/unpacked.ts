@@ -5,9 +5,8 @@ import { dummyRuntime } from './runtime.ts'
 import { stage } from './stage.ts'
 
 /**
- * Packs dist/ as it stands on a made-up runtime: contents as they ship, no Electron, and fuses
- * set in a place that no program reads.
- * @param folder where the app comes to stand, in `linux-unpacked`
+ * Packages dist/ with a dummy runtime, so that contents and fuses can be checked without Electron.
+ * @param folder output folder; the app is written to its `linux-unpacked` subfolder
  */
 export async function packOnDummy(
   folder: string,

@@ -1,4 +1,4 @@
-// The figures of docs/benchmarks.md, measured on the built product.
+// Runs the benchmarks in docs/benchmarks.md against the built app.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run } from '../run-tool.ts'

@@ -1,4 +1,4 @@
-// Types, lint, formatting, import direction, dead code and sizes; all at once, in seconds.
+// Checks types, lint, formatting, import direction, dead code and file sizes in parallel.
 import { readFile } from 'node:fs/promises'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
@@ -40,7 +40,7 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
   wording,
 }
 
-/** Reports the faults of each file whose path matches. Plain Node, because `git grep -P` is not in every Git. */
+/** Runs `findErrors` on each matching file. Avoids `git grep -P`, which some Git builds do not support. */
 async function scan(
   isIncluded: (name: string) => boolean,
   faultsOf: (name: string, lines: readonly string[]) => readonly string[],

@@ -4,7 +4,7 @@ import { run } from '../run-tool.ts'
 import { go, none, playwright, vitest } from '../suites.ts'
 import { add, finish, type Totals } from '../tally.ts'
 
-/** The control plane, the Kubernetes code that tests compare with, and the oldest supported API server. */
+/** The control plane, the upstream reference implementations, and the oldest supported API server. */
 const programs = ['build', 'cel', 'defaults', 'manifest', 'patch', 'podsecurity', 'old']
 
 async function runTests(filters: readonly string[]): Promise<Totals> {

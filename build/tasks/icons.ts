@@ -1,5 +1,5 @@
-// Renders build/resources/icon.svg to the files installers need. Run after the drawing changed;
-// the results are checked in, so that a build needs no browser.
+// Renders icon.svg to the formats that installers need. Run this after changing the SVG. The output is
+// checked in so that builds do not need a browser.
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
@@ -7,11 +7,11 @@ import { launchOptions } from '../chromium.ts'
 import { root } from '../root.ts'
 
 const folder = join(root, 'build/resources')
-/** Below this size in pixels the towers blur; the plain arch of the page’s own mark stands in. */
+/** Below this size in pixels the full icon is blurry, so icon-small.svg is used. */
 const smallest = 40
 const linuxSizes = [16, 24, 32, 48, 64, 128, 256, 512, 1024] as const
 const windowsSizes = [16, 24, 32, 48, 64, 128, 256] as const
-/** Types of an icns file that hold a PNG: name and size in pixels. */
+/** ICNS entry types for PNG data, with their sizes in pixels. */
 const appleTypes = [
   ['icp4', 16],
   ['ic11', 32],
@@ -24,7 +24,7 @@ const appleTypes = [
   ['ic09', 512],
   ['ic10', 1024],
 ] as const
-/** Apple’s grid leaves a margin: the square is 824 of 1024 points wide. */
+/** Apple's icon grid leaves a margin: the artwork is 824 of 1024 points wide. */
 const appleShare = 824 / 1024
 
 async function render(page: Page, size: number, share: number): Promise<Buffer> {
@@ -37,7 +37,7 @@ async function render(page: Page, size: number, share: number): Promise<Buffer> 
   return page.screenshot({ omitBackground: true })
 }
 
-/** An ICO file of PNG images, as Windows Vista and newer read it. */
+/** Encodes PNG images as an ICO file (supported since Windows Vista). */
 function ico(images: readonly (readonly [number, Buffer])[]): Buffer {
   const head = Buffer.alloc(6 + images.length * 16)
   head.writeUInt16LE(1, 2)
@@ -57,7 +57,7 @@ function ico(images: readonly (readonly [number, Buffer])[]): Buffer {
   return Buffer.concat([head, ...images.map(([, png]) => png)])
 }
 
-/** An ICNS file: each image behind its type and length. */
+/** Encodes an ICNS file, in which each image is prefixed with its type and length. */
 function icns(images: readonly (readonly [string, Buffer])[]): Buffer {
   const parts = images.map(([type, png]) => {
     const head = Buffer.alloc(8)

@@ -1,6 +1,6 @@
-// The unpacked app, in release/; with `--installers` the installers of this system as well.
-// Without Electron’s binary the app is packed on a made-up runtime: its contents are real and
-// tested, it does not run, and its fuses are a rehearsal. `--dummy` asks for that.
+// Builds the unpacked app in release/, and with `--installers` also this platform's installers. With
+// `--dummy`, or if Electron is unavailable, it uses a dummy runtime: the contents can be tested, but the app
+// does not run.
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { bundle } from '../bundle.ts'
@@ -17,7 +17,7 @@ import { runPackage } from '../run-tool.ts'
 const release = join(root, 'release')
 const own = new Set(['--installers', '--dummy'])
 const wantsInstallers = process.argv.includes('--installers')
-/** What is left of the arguments goes to electron-builder, e.g. `--arm64`. */
+/** Remaining arguments are passed to electron-builder, e.g. `--arm64`. */
 const others = process.argv.slice(2).filter(arg => !own.has(arg))
 
 if (wantsInstallers && process.platform === 'linux' && !process.env.GATEHOUSE_HOMEPAGE) {
@@ -29,7 +29,7 @@ if (wantsInstallers && process.platform === 'linux' && !process.env.GATEHOUSE_HO
 for (const name of emptySigningVariables(process.env)) delete process.env[name]
 const changes = releaseConfiguration(process.platform, process.env, console.error)
 
-/** Packs on this system’s Electron; installers are for other processors too, whose Electron electron-builder fetches. */
+/** Uses the local Electron, except for installers: electron-builder downloads one for each architecture. */
 async function packOn(runtime: string): Promise<number> {
   await stage(join(release, 'app'))
   const config = join(release, 'builder.json')
@@ -55,7 +55,7 @@ async function pack(): Promise<number> {
   return (await packOnDummy(release, { changes })).code
 }
 
-/** Reads the fuses of what was packed; returns how many programs are not as they must be. */
+/** Returns the number of executables with incorrect fuses. */
 async function checkFuses(): Promise<number> {
   let wrong = 0
   for (const program of await packedPrograms(release)) {

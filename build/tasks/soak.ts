@@ -1,9 +1,11 @@
-// What takes hours: change and faults on a real control plane, with random seeds; with --fuzz admission, with
-// --streams terminals, forwards, copies and logs, with --apply predictions of server-side apply, and edits.
-// With --access, who-can is compared with access reviews.
-// With --engines, traces against the real Kyverno and Gatekeeper controllers.
-// With --install, every way to install the npm package on every supported Node version.
-// With --tests, all test suites at their full size, including the tests that are too long for `.ci/run`.
+// Long-running tests. By default, injects random changes and faults into a real control plane.
+// --fuzz: admission fuzzing
+// --streams: terminals, port forwards, file copies and logs
+// --apply: server-side apply predictions and edits
+// --access: who-can results compared with access reviews
+// --engines: traces compared with real Kyverno and Gatekeeper controllers
+// --install: every npm install method on every supported Node version
+// --tests: all suites at full size, including tests too slow for `.ci/run`
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run, runPackage } from '../run-tool.ts'
@@ -22,7 +24,7 @@ if (process.argv.includes('--tests')) {
 }
 if (process.argv.includes('--install'))
   process.exit((await run(process.execPath, ['test/soak/install.ts'])).code)
-// The library alone is held against the server: neither the product nor a browser takes part.
+// Compares the admission library directly with the API server, so no bundle or browser is needed.
 if (process.argv.includes('--fuzz')) {
   const fuzzed = await run(process.execPath, [
     '--disable-warning=ExperimentalWarning',

@@ -32,7 +32,7 @@ export function addApply(program: Command, version: string, source: (command: Co
     .action((options: ApplyOptions) => apply(options, version))
 }
 
-/** @throws EndWith 1 where something failed or would */
+/** @throws ExitError with code 1 if a write or its dry run failed */
 async function apply(options: ApplyOptions, version: string): Promise<void> {
   const isDry = options.dryRun === 'server'
   const asksOnInput = !isDry && !options.yes
@@ -82,12 +82,12 @@ function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep
   return `${title}: ${what} (server dry run)`
 }
 
-/** What is typed to confirm; null: not confirmed. */
+/** Prompts for confirmation. Returns the confirmation text, or null if the user declined. */
 async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<string | null> {
   if (isAgreed) return typed?.text ?? ''
   const wanted = typed?.text ?? 'yes'
   if (typed !== null) console.error(typed.why)
-  // The terminal edits the line itself: codes that move its cursor would be shown as marks (`escapeWrites`).
+  // Leave line editing to the terminal, because `escapeWrites` would escape readline's cursor codes.
   process.stderr.write(`${title}? Type ${wanted} to continue: `)
   const lines = createInterface({ input: process.stdin })
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
@@ -96,7 +96,10 @@ async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<
   return isConfirmed ? (typed?.text ?? '') : null
 }
 
-/** Whether all was written. Each write is told as it is done: who interrupts knows how far it came. */
+/**
+ * Returns true if every write succeeded. Prints each as it completes, so that progress is visible after an
+ * interrupt.
+ */
 async function carryOut({ engine, ended }: OpenedSource, plan: Plan, typed: string): Promise<boolean> {
   const { run: id } = await engine.handlers['writes.send']({ plan: plan.id, typed }, ended)
   const { promise, resolve } = Promise.withResolvers<Run>()

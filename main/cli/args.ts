@@ -4,16 +4,16 @@ import { collect, findOption, repeated } from './flags.ts'
 
 /** A flag with its value, or any other argument. */
 interface Argument {
-  /** As Commander must receive it. Empty for a switch that is turned off, as in `--watch=false`. */
+  /** The tokens to pass to Commander. Empty for a disabled boolean flag, such as `--watch=false`. */
   readonly words: readonly string[]
   readonly option?: Option
   readonly value?: string | undefined
 }
 
 /**
- * Rewrites the spellings that kubectl accepts and Commander does not: flags before the command,
- * `-n=shop`, and `--watch=true`. Flag values and everything after `--` stay unchanged.
- * @throws WrongCommand if a flag has more values than the command can use
+ * Rewrites syntax that kubectl accepts and Commander does not: flags before the command, `-n=shop`, and
+ * `--watch=true`. Flag values and everything after `--` stay unchanged.
+ * @throws UsageError if a flag has more values than the command can use
  */
 export function normalizeArgs(program: Command, args: readonly string[]): readonly string[] {
   const allOptions = program.commands.flatMap(({ options }) => options)
@@ -60,7 +60,7 @@ function takeArgument(options: readonly Option[], args: string[]): Argument {
   return { option, words: [option.long] }
 }
 
-/** Hidden flags have no effect, and another output format loses no result. */
+/** Hidden flags and --output are exempt, since repeating them cannot drop any results. */
 function takesOneValue({ required, optional, variadic, parseArg, hidden, long }: Option): boolean {
   const isList = variadic || (parseArg as unknown) === repeated || (parseArg as unknown) === collect
   return (required || optional) && !isList && !hidden && long !== '--output'
@@ -72,7 +72,10 @@ function valuesOf(option: Option, args: readonly Argument[]): readonly string[] 
     .map(({ value }) => value ?? String(option.presetArg ?? ''))
 }
 
-/** Commands that use the last value of a repeated flag, as kubectl does. The others report a verdict. */
+/**
+ * Commands that use the last value of a repeated flag, as kubectl does. Commands that report a verdict reject
+ * repeats.
+ */
 const lastValueWins = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
 
 /** A flag before the command usually comes from a shell alias, so a flag after the command may override it. */

@@ -40,7 +40,6 @@ interface AuditOptions extends SourceOptions, InputOptions {
 type Severity = 'error' | 'warning' | 'note'
 
 const severities: readonly Severity[] = ['error', 'warning', 'note']
-/** Milliseconds between two words of how far it is. */
 const tellEvery = 2000
 
 export function addAudit(
@@ -80,7 +79,9 @@ export function addAudit(
     .action((options: AuditOptions) => audit(options, version))
 }
 
-/** @throws EndWith 0 done, 1 findings as grave as asked for, 3 not everything could be read or handed out */
+/**
+ * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
+ */
 async function audit(options: AuditOptions, version: string): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
   const { view, engines, text } = await withSource(options, version, opened => run(opened, options, draft))
@@ -90,7 +91,7 @@ async function audit(options: AuditOptions, version: string): Promise<void> {
   for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
   const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
   for (const words of omitted) console.error(words)
-  // The other formats have them in themselves.
+  // The other formats already include the assumptions.
   if (options.output === 'csv')
     for (const each of view.assumptions) console.error(`assumption: ${oneLine(each)}`)
   const countsEngines = options.failOnEngines === true && engines !== null
@@ -138,7 +139,7 @@ async function run(
       ...(draft === undefined ? {} : { draft: draftText(opened, draft, options.namespace) }),
     },
   )
-  // What computes must not outlive a command that was interrupted.
+  // Stop the worker if the command is interrupted.
   ended.addEventListener('abort', () => auditing.close(), { once: true })
   const telling = setInterval(() => tell(auditing.view()), tellEvery)
   const owners = new OwnerIndex({ api, watches: engine.watches, clock: systemClock })
@@ -172,8 +173,8 @@ function tell({ state, done, wanted }: AuditView): void {
 }
 
 /**
- * @throws WrongCommand for a draft that cannot be read or tried, and for a policy or namespace that is not
- * there; AppError for a run that failed
+ * @throws UsageError for an invalid draft or an unknown policy or namespace
+ * @throws AppError if the audit failed
  */
 function refuse({ state, error, line }: AuditView, draft: readonly InputObject[] | undefined): void {
   if (state === 'invalid') {
@@ -187,7 +188,7 @@ function refuse({ state, error, line }: AuditView, draft: readonly InputObject[]
 function reachesSeverity(totals: AuditTotals, failOn: Severity | undefined): boolean {
   if (failOn === undefined) return false
   const most = severities.indexOf(failOn)
-  // In a trial only what the draft brings counts.
+  // With a draft, only new findings count.
   const isTrial = Object.keys(totals.byChange).length > 0
   return Object.keys(isTrial ? totals.newByEffect : totals.byEffect).some(
     effect => severities.indexOf(levelOf(effect as AuditGroup['effect'])) <= most,

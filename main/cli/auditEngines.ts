@@ -1,4 +1,4 @@
-/** The part of `gatehouse audit` that is about policy engines and reports. */
+/** Policy engine and report results for `gatehouse audit`. */
 
 import {
   type Auditing,

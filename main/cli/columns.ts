@@ -24,7 +24,7 @@ export function alignColumns(
   )
 }
 
-/** A cell is one line of text, whatever a cluster sends, in a file as on a terminal. */
+/** Escapes control characters so that a cell always occupies one line. */
 function oneLine(text: string): string {
   return visibleText(text).replace(/[\t\r\n]/g, character => hiddenMark(character.charCodeAt(0)))
 }

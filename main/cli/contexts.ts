@@ -8,7 +8,7 @@ export interface ContextsOptions {
   readonly output: 'table' | 'json'
 }
 
-/** Prints every context of every kubeconfig file, those with a problem too, and the listed dumps. Contacts none. */
+/** Prints all kubeconfig contexts, including invalid ones, and saved snapshots. Makes no network requests. */
 export async function listContexts(options: ContextsOptions, version: string): Promise<void> {
   const engine = await startEngine({ version, kubeconfig: options.kubeconfig })
   const { contexts, files, missingCurrent } = engine.kubeconfig.list.get()
@@ -18,7 +18,7 @@ export async function listContexts(options: ContextsOptions, version: string): P
     for (const line of alignColumns(header, entries.map(cellsOf))) console.log(line)
   }
   for (const { path, from, problem } of files) {
-    // Having no kubeconfig at the default place is no problem; the last line says what then.
+    // A missing default kubeconfig is not an error. The "No contexts found" message covers it.
     if (problem !== undefined && from !== 'default') console.error(`${path}: ${problem.message}`)
   }
   if (missingCurrent !== undefined)

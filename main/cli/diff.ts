@@ -7,7 +7,7 @@ import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { oneLine } from './terminal.ts'
 
-/** Exit codes, as `kubectl diff` has them. */
+/** The same exit codes as `kubectl diff`. */
 const codes = { same: 0, different: 1, failed: 2 } as const
 
 export function addDiff(program: Command, version: string, source: (command: Command) => Command): void {
@@ -29,7 +29,9 @@ async function diff(options: ManifestOptions, version: string): Promise<number> 
   })
 }
 
-/** No failure may pass for a difference, not even a bug, with which Node would end as 1. */
+/**
+ * Maps every failure to exit code 2. An uncaught error would exit with 1, which means "differences found".
+ */
 function codeOfFailure(error: unknown): number {
   if (error instanceof WrongCommand || !(error instanceof Error)) throw error
   if (!(error instanceof EndWith)) console.error(error)
@@ -47,7 +49,7 @@ export function diffOf({
   isDryRunRejected,
 }: FileStep): readonly string[] {
   if (problem !== undefined || isDryRunRejected) return []
-  // Its namespace or its kind comes with the same manifests.
+  // There is no dry run result if the same input also creates the object's namespace or CRD.
   const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'manifest']
   return unifiedDiff(textOf(live), after, [`${oneLine(subject)} (live)`, `${oneLine(subject)} (${how})`])
 }

@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 
-/** A command that cannot mean what was typed: told on standard error, exit code 2. */
+/** Invalid command-line usage or input. Printed to stderr, with exit code 2. */
 export class WrongCommand extends Error {
   /** Details, one line each. */
   readonly causes: readonly string[]
@@ -11,7 +11,7 @@ export class WrongCommand extends Error {
   }
 }
 
-/** The exit code of a command that has said all it has to say. */
+/** Exits with the given code without printing anything further. */
 export class EndWith extends Error {
   readonly code: number
 
@@ -21,25 +21,23 @@ export class EndWith extends Error {
   }
 }
 
-/** Interruption, the system's request to end, and a terminal that was closed. */
 export const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 export type EndingSignal = (typeof endingSignals)[number]
 
-/** Why a command ends before it is done. */
 export type Ending = EndingSignal | 'reader gone'
 
-/** Exit code of a command that a signal ended, as shells tell it: 130 for SIGINT, 143 for SIGTERM. */
+/** The shell convention: 130 for SIGINT, 143 for SIGTERM. */
 export function codeOfSignal(signal: EndingSignal): number {
   return 128 + constants.signals[signal]
 }
 
-/** Milliseconds in which a signal counts as the one before: a terminal and our launcher both send it. */
+/** Signals within this window count as one, because both the terminal and the launcher send them. */
 const sameSignalFor = 500
-/** Milliseconds that a command has to end in order once it was asked to. */
+/** Time allowed for a graceful shutdown after a signal. */
 const graceMillis = 800
 
-/** Calls the listener at the first signal to end; one that comes later ends the program at once. */
+/** Calls the listener on the first termination signal. A second signal exits immediately. */
 export function onEnding(listener: (signal: EndingSignal) => void): void {
   let since: number | null = null
   for (const signal of endingSignals)
@@ -52,8 +50,8 @@ export function onEnding(listener: (signal: EndingSignal) => void): void {
 }
 
 /**
- * Aborts when the user interrupts, or when whoever reads standard output goes away (`head`, a
- * closed terminal). The reason is an `Ending`. After a signal the program ends within a second, unless
+ * Returns a signal that aborts with an `ExitReason` on a termination signal or when stdout closes, for
+ * example when piped to `head`. After a termination signal the process exits within a second, unless
  * refreshed OIDC tokens still have to be saved.
  */
 export function endedFromOutside({ ignoreClosedOutput = false } = {}): AbortSignal {
@@ -70,7 +68,6 @@ export function endedFromOutside({ ignoreClosedOutput = false } = {}): AbortSign
   return ended.signal
 }
 
-/** Rejects with the `Ending` once the signal aborts. */
 export function rejectWhenEnded(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
     if (signal.aborted) reject(signal.reason)

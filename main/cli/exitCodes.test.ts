@@ -33,7 +33,7 @@ const huge = file(
 )
 const inner = join(folder, 'inner')
 mkdirSync(inner)
-/** Nothing answers there. */
+/** A kubeconfig whose server is unreachable. */
 const dead = file(
   'dead-config',
   JSON.stringify({
@@ -136,7 +136,7 @@ it.skipIf(process.platform === 'win32').each([
     await new Promise(resolve => setTimeout(resolve, 300))
     const since = performance.now()
     child.kill(signal)
-    // A launcher and a terminal both send it.
+    // The launcher and the terminal each send the signal.
     child.kill(signal)
     expect((await ended).code).toBe(code)
     reportBudget('cli.signal', performance.now() - since, 'ms', 1500)

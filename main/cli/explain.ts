@@ -25,7 +25,7 @@ export function addExplain(program: Command, version: string, source: (command: 
     )
 }
 
-/** @throws AppError `gone` where the server has no such kind or field */
+/** @throws AppError `gone` if the kind or field does not exist */
 async function explain(source: OpenedSource, asked: string, options: ExplainOptions): Promise<void> {
   const { info, path } = kindAndPath(source, asked, options.apiVersion)
   const { group, version, kind } = info
@@ -38,7 +38,7 @@ async function explain(source: OpenedSource, asked: string, options: ExplainOpti
   console.log(visibleText(explainText(head, place, inside)).trimEnd())
 }
 
-/** The kind may have its group behind it, which has dots too: the longest name that is a kind counts. */
+/** Group names also contain dots, so the longest prefix that names a kind wins. */
 function kindAndPath(
   { api }: OpenedSource,
   asked: string,
@@ -73,10 +73,10 @@ function tried<T>(find: () => T): T | null {
   }
 }
 
-/** Fields told with `--recursive`, at most. */
+/** Maximum number of fields printed with `--recursive`. */
 const mostFields = 5000
 
-/** Fields inside a place with their depth; what holds itself is not gone into. */
+/** Collects all nested fields with their depth, without descending into recursive types. */
 async function everyField(
   source: OpenedSource,
   { group, version, kind }: GroupVersionKind,

@@ -1,12 +1,11 @@
 import type { SchemaField, SchemaPlace } from '#shared/ipc/index.ts'
 import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 
-/** Columns of text. */
 const width = 96
 
 /**
- * A kind or field in words: what it is, what may stand in it, and the fields inside.
- * @param inside every field below with its depth, in place of those right inside
+ * Formats a kind or field with its type, constraints, documentation and child fields.
+ * @param nestedFields if set, all descendants are listed instead of the direct children
  */
 export function explainText(
   kind: GroupVersionKind,
@@ -66,7 +65,7 @@ function lineOf({ depth, field }: { readonly depth: number; readonly field: Sche
   return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${more.join('')})`
 }
 
-/** Words in lines; line breaks of the text stay. */
+/** Word-wraps text, preserving existing line breaks. */
 function wrapped(text: string, indent: string): string {
   return text
     .split('\n')

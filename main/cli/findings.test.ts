@@ -47,7 +47,7 @@ describe('gatehouse findings', () => {
   })
 
   it.each([
-    // The dump holds neither namespaces nor the rest, which is told.
+    // The snapshot has no namespaces or other kinds, so every result is incomplete.
     ['ends with 3 where something could not be read, also without a threshold', dump, [], 3],
     ['ends with 1 for what is as grave as the threshold', dump, ['--fail-on', 'high'], 1],
     ['ends with 1 for what is graver', dump, ['--fail-on', 'low'], 1],

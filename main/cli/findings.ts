@@ -45,7 +45,9 @@ export function addFindings(program: Command, version: string, source: (command:
     .action((options: FindingsOptions) => tellFindings(options, version))
 }
 
-/** @throws EndWith 0 done, 1 findings as grave as asked for, 3 not everything could be read */
+/**
+ * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
+ */
 async function tellFindings(options: FindingsOptions, version: string): Promise<void> {
   const view = await withSource(options, version, source => allFindings(source, options))
   console.log(printed(view, options.output, version).trimEnd())
@@ -74,7 +76,7 @@ async function allFindings(source: OpenedSource, options: FindingsOptions): Prom
   }
 }
 
-/** The findings once everything was read that can be, and expressions were tried. */
+/** Waits until loading and sample evaluation have finished. */
 function settledView(
   { engine, entry, ended }: OpenedSource,
   { readSecrets, handshake }: FindingsOptions,

@@ -131,7 +131,7 @@ async function printOnce(
   options: GetOptions,
   ended: AbortSignal,
 ): Promise<void> {
-  // Each page is garbage at once, but V8 would grow its young generation by more than 100 MiB for it.
+  // Pages are discarded immediately, but V8 would still grow its young generation by more than 100 MiB.
   if (formOf(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
   const damage = targets[0]?.api.session.state.get().damage
   const results = await mapAtOnce(targets, maxParallelReads, target =>

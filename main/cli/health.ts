@@ -48,7 +48,10 @@ export function addHealth(program: Command, version: string, source: (command: C
     )
 }
 
-/** @throws EndWith 1 if an object is degraded or not found, else 3 if anything is unknown or unread */
+/**
+ * @throws ExitError with code 1 if an object is degraded or not found, otherwise 3 if any health is unknown
+ * or a read failed
+ */
 async function printHealth(
   selections: readonly Selection[],
   options: HealthOptions,
@@ -158,7 +161,7 @@ function targetsOf(
   )
 }
 
-/** Keeps only the health of each page. Kinds without a health, such as Secrets, are read as metadata. */
+/** Keeps only each object's health. Kinds without a health status, such as Secrets, are read as metadata. */
 async function checkTarget(target: GetTarget, ended: AbortSignal): Promise<HealthReport> {
   const { api, resource, namespace, name } = target
   const type = { apiVersion: apiVersionOf(resource), kind: resource.kind }

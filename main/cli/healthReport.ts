@@ -105,7 +105,7 @@ export function skippedLines({ skipped }: HealthReport): readonly string[] {
     .map(oneLine)
 }
 
-/** What a result without failures does not cover. */
+/** Notes the limits of the check when nothing is degraded. */
 export function scopeNotes({ items, namespaces }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
   const place = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`

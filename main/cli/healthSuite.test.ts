@@ -16,11 +16,11 @@ interface Result {
   readonly group: string
   readonly expected: string
   readonly actual: string | null
-  /** The state when the object belongs to an API group that Gatehouse has never seen. */
+  /** The state computed by the generic rules alone, using an unknown API group. */
   readonly general: string | null
 }
 
-/** One case has a duplicate key, which Gatehouse refuses. It gets no state and counts as a disagreement. */
+/** One case has a duplicate key, which Gatehouse rejects. It gets no state and counts as a disagreement. */
 function firstDocument(file: string): KubeObject {
   const read = readValues(readFileSync(file, 'utf8'))
   return (read.ok ? read.values.find(value => value !== null) : {}) as KubeObject

@@ -39,7 +39,7 @@ function findingOf(
   }
 }
 
-/** Makes the result incomplete, as an unreadable kind does. */
+/** Creates a note that marks the result as incomplete. */
 function gap(kind: string, message: string): SourceNote {
   return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
 }

@@ -45,7 +45,7 @@ export function hasInput({ filename, kustomize }: InputOptions): boolean {
   return filename !== undefined || kustomize !== undefined
 }
 
-/** @throws WrongCommand if any file cannot be read, or the input is too large */
+/** @throws UsageError if any file cannot be read, or the input is too large */
 export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const files = await loadFiles(options)
   const oversized = findOversized(files)
@@ -103,7 +103,10 @@ function renderHint({ file, text }: ManifestFile): string | undefined {
     : `This is a Kustomize file, not a manifest. Use -k ${folder}, or pipe \`kubectl kustomize ${folder}\` into -f -.`
 }
 
-/** The objects of all input files, in order. @throws WrongCommand for invalid or empty input */
+/**
+ * Returns the objects of all input files, in order.
+ * @throws UsageError for invalid or empty input
+ */
 export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
   const files = await readInputFiles(options)
   // Counted again here, because aliases add nodes when they are expanded.

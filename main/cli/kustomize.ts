@@ -10,7 +10,10 @@ const builders = [
   ['kubectl', 'kustomize'],
 ] as const
 
-/** Builds a kustomization with the first tool that is installed. @throws WrongCommand */
+/**
+ * Builds a kustomization with the first tool that is installed.
+ * @throws UsageError
+ */
 export async function buildKustomization(folder: string): Promise<ManifestFile> {
   for (const [program, subcommand] of builders) {
     const command = `${program} ${subcommand} ${folder}`

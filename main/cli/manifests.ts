@@ -29,7 +29,7 @@ const maxErrors = 20
 
 /**
  * Plans an apply of the input, prints the server's warnings and errors, and passes the plan to `run`.
- * @throws WrongCommand for invalid input, and whatever `withSource` throws
+ * @throws UsageError for invalid input, and any error from `withSource`
  */
 export async function withPlan<T>(
   options: ManifestOptions,

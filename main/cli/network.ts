@@ -103,11 +103,13 @@ async function printNetwork(
     console.error('note: Policies take effect only if the network plugin enforces them.')
   }
   if (incomplete.length > 0 || verdict === 'unknown') return 3
-  // Without a port, the question is whether any port is open.
+  // Without --port, any open port counts as allowed.
   return verdict === 'denied' || (verdict === 'partial' && port !== '') ? 1 : 0
 }
 
-/** Without cluster-wide rights, only namespaces that have been read before are watched. */
+/**
+ * Lists each namespace once, because without cluster-wide access only previously read namespaces are watched.
+ */
 async function visitNamespaces(
   api: OpenedSource['api'],
   names: readonly string[],

@@ -9,7 +9,7 @@ afterEach(() => vi.restoreAllMocks())
 
 const list = vi.fn()
 
-/** A source whose only stream has one value. */
+/** A fake source with one stream that always returns `value`. */
 const sourceWith = (method: string, value: object) =>
   ({
     engine: { handlers: { [method]: () => ({ take: () => value, close: () => undefined }) } },
@@ -34,7 +34,7 @@ it.each([
   addNetwork(program, '', command => command)
   await program.parseAsync(['network', '-n', namespace], { from: 'user' })
   expect(log.mock.calls).toEqual([[message]])
-  // That makes the namespace known for users who cannot list namespaces.
+  // The list call registers the namespace for users who cannot list namespaces.
   expect(list).toHaveBeenLastCalledWith(expect.anything(), expect.objectContaining({ namespace }))
 })
 

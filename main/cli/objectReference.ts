@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
 
-/** An object in JSON output. `apiVersion` is empty for what the API does not serve, such as a Helm release. */
+/** An object reference for JSON output. `apiVersion` is empty for non-API objects, such as Helm releases. */
 export function objectReference(
   api: ApiClient,
   { kind, namespace, name, ref, group = '' }: LinkedObject,

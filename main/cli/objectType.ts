@@ -6,7 +6,7 @@ export interface TypeFault {
   readonly message: string
 }
 
-/** Finds a type that no API server accepts, for commands that have no server to ask. */
+/** Detects an apiVersion or kind that no API server would accept. Used by offline commands. */
 export function typeFault(
   apiVersion: string,
   kind: string,

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 
-/** Opens an address in the user's browser; where nothing can, the printed address is enough. */
+/** Opens a URL in the default browser, or prints a hint if that fails. */
 export function openBrowser(address: string): void {
   const [command, ...args] =
     process.platform === 'darwin'

@@ -48,7 +48,7 @@ function parseColumn(text: string): CustomColumn {
   return { header: text.slice(0, colon), path: parsePath(text.slice(colon + 1)) }
 }
 
-/** What to request from the server for an output format. */
+/** The response format to request from the server for an output format. */
 export function formOf({ format }: Output): 'table' | 'objects' {
   return format === 'table' || format === 'wide' || format === 'name' ? 'table' : 'objects'
 }

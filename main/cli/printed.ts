@@ -132,7 +132,7 @@ function labelsText(labels: Readonly<Record<string, string>>): string {
 
 function serverCell({ cells, columns, created }: Row, index: number): string {
   const value = cells[index] ?? ''
-  // Without a Table from the server, the Age column holds the timestamp.
+  // If the server did not return a Table, the Age column contains a raw timestamp.
   if (
     columns[index]?.name === 'Age' &&
     typeof value === 'string' &&

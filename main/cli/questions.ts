@@ -15,15 +15,18 @@ export interface QuestionOptions {
   readonly assumeWebhooks: TraceQuestion['assumeWebhooks']
 }
 
-/** Why no request can be made of an object, with the place in its file. */
+/** Converts an invalid request into a usage error that points at the input file. */
 export function wrongObject({ problem }: InvalidRequestError, placed: InputObject | null): WrongCommand {
   const { error, field, line } = problem
-  // Where the problem has no line it is not about what the file says.
+  // A problem without a line number is not caused by the file's contents.
   if (placed === null || line === undefined) return new WrongCommand(error.message)
   return inputError(placed, error.message, field)
 }
 
-/** What a command line asks about one object. @throws WrongCommand for a kind that is not served */
+/**
+ * Builds the trace query for one object from the CLI options.
+ * @throws UsageError if the kind is not served
+ */
 export function questionOf(input: {
   readonly placed: InputObject | null
   readonly info: ResourceInfo | null

@@ -1,4 +1,4 @@
-/** Access and network answers for the inputs in test/cases. The expected results come from upstream. */
+/** Checks access and network results for the shared test cases. The expected results come from upstream. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'

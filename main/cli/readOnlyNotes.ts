@@ -1,7 +1,10 @@
 import { type ContextEntry, idsOfContext, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName } from '#shared/kube/index.ts'
 
-/** Such an entry may have a typo. It is not an error, because it may belong to a kubeconfig that is not loaded. */
+/**
+ * An unmatched entry may be a typo. It is not an error, because it may belong to a kubeconfig that is not
+ * loaded.
+ */
 export function printUnmatchedReadOnlyEntries(settings: Settings, contexts: readonly ContextEntry[]): void {
   const ids = new Set(contexts.flatMap(idsOfContext))
   const unmatched = [

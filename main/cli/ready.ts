@@ -5,15 +5,15 @@ import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import { WrongCommand } from './ending.ts'
 
 /**
- * The contexts of the given names (or ids), or the current one. Where no kubeconfig was named and
- * none is at the default place: the sample cluster.
- * @throws WrongCommand for a name nobody has, or several have, and where there is none to choose
+ * Resolves context names or IDs. Defaults to the current context, or to the sample cluster if there is no
+ * kubeconfig.
+ * @throws UsageError if a name is unknown or ambiguous, or there is no default context
  */
 export function chooseContexts(
   { contexts: all, files, missingCurrent }: ContextList,
   names: readonly string[],
 ): readonly ContextEntry[] {
-  // The sample must never be taken for the cluster of a kubeconfig that could not be read.
+  // Never fall back to the sample cluster if a kubeconfig failed to load.
   const problems = files.flatMap(({ from, path, problem }) =>
     problem === undefined || (from === 'default' && problem.kind === 'gone')
       ? []
@@ -53,7 +53,10 @@ function chooseContext(
   )
 }
 
-/** Waits until the context is connected and its kinds are known. @throws AppError the reason it is not. */
+/**
+ * Waits for the connection and API discovery.
+ * @throws AppError if either fails
+ */
 export async function untilReady(api: ApiClient): Promise<void> {
   await settled(api.session.state, ({ phase }) => phase !== 'connecting' && phase !== 'closed')
   const { phase, reason } = api.session.state.get()

@@ -111,7 +111,10 @@ export async function* readPages(
   }
 }
 
-/** Sorts like kubectl: missing values first, quantities by amount, other strings by code. @throws JsonPathError */
+/**
+ * Sorts like kubectl: missing values first, quantities numerically, other strings lexically.
+ * @throws JsonPathError
+ */
 export function sortRows(rows: readonly Row[], path: JsonPath | undefined): readonly Row[] {
   if (path === undefined || path.length === 0 || rows.length === 0) return rows
   const keyed = rows.map(row => ({ row, key: findAll(path, row.object)[0] }))

@@ -38,7 +38,10 @@ export function addSearch(program: Command, version: string): void {
     .action((words: readonly string[], options: SearchOptions) => search(words.join(' '), options, version))
 }
 
-/** @throws EndWith 3 if a context is unreachable, or if nothing matched and some kinds were not searched */
+/**
+ * @throws ExitError with code 3 if a context is unreachable, or if nothing matched and some kinds were not
+ * searched
+ */
 async function search(text: string, options: SearchOptions, version: string): Promise<void> {
   const { words, selector, error } = parseQuery(text)
   if (words.length + selector.length === 0)
@@ -76,7 +79,7 @@ async function run(
       openSource(engine, { snapshot, ...choice }, ended).catch((error: unknown) => {
         if (!isAppError(error)) throw error
         if (error.body.kind === 'badConfig') throw new WrongCommand(error.message, error.body.causes)
-        // The results list a context that is open but not connected.
+        // A context that opened but failed to connect is reported in the results instead.
         if (engine.contexts.sessions.get().length === 0) throw error
       }),
     ),

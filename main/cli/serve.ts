@@ -15,7 +15,7 @@ import { addSnapshot } from './snapshot.ts'
 export interface ServeCommandOptions extends GlobalOptions {
   readonly port: number
   readonly open: boolean
-  /** Paths of a dump to list and open. */
+  /** Paths of a snapshot to open at startup. */
   readonly snapshot?: readonly string[]
   readonly assumeComplete?: boolean
 }
@@ -31,7 +31,7 @@ export async function serveCommand(options: ServeCommandOptions, version: string
   reportUncaught(engine.log)
   const wake = paced(() => engine.wake(), wakePace, systemClock)
   let host: ServeHost
-  // Where the page begins: what was named on the command line is what one wants to see.
+  // Open on the snapshot's overview if one was given.
   let place = ''
   try {
     if (options.snapshot !== undefined) {
@@ -44,7 +44,7 @@ export async function serveCommand(options: ServeCommandOptions, version: string
     throw error
   }
   try {
-    // dist/main/cli.js beside dist/renderer.
+    // Relative to dist/main/cli.js.
     const page = join(import.meta.dirname, '..', 'renderer')
     const handlers = { ...engine.handlers, ...browserHostHandlers(wake) }
     host = await serve({ handlers, page, port: options.port, log: engine.log })

@@ -9,10 +9,10 @@ import { chooseContexts, untilReady } from './ready.ts'
 import { addSnapshot, snapshotProblems } from './snapshot.ts'
 import { hanging, printError } from './terminal.ts'
 
-/** Options by which a command that asks one cluster, or one dump, names it. */
+/** Options that select the cluster or snapshot for a command. */
 export interface SourceOptions extends GlobalOptions {
   readonly context?: string
-  /** Paths of a dump to read instead of a cluster. */
+  /** Paths of a snapshot to read instead of a cluster. */
   readonly snapshot: readonly string[]
   readonly assumeComplete?: boolean
 }
@@ -21,17 +21,17 @@ export interface OpenedSource {
   readonly engine: Engine
   readonly entry: ContextEntry
   readonly api: ApiClient
-  /** Aborts when the command ends from outside. */
+  /** Aborts when the command is interrupted. */
   readonly ended: AbortSignal
 }
 
-/** Silence longer than this needs a word of what is waited for. */
+/** Print a progress message if opening takes longer than this. */
 const patienceMillis = 3000
 
 /**
- * Runs a command that judges on one open context or dump, which is closed whatever happens.
- * @throws WrongCommand for a context or kubeconfig that is not there or cannot be used; EndWith 3, once it
- * is told why, where the cluster cannot be reached or does not let itself be read: nothing is known then
+ * Opens a context or snapshot, runs the command, and always closes the engine afterward.
+ * @throws UsageError if the context or kubeconfig is missing or invalid
+ * @throws ExitError with code 3, after printing the cause, if the cluster cannot be reached or read
  */
 export async function withSource<T>(
   options: SourceOptions,
@@ -49,10 +49,10 @@ export async function withSource<T>(
     impersonate: options.impersonate,
   })
   try {
-    // Whatever is waited for, closing the engine ends it: requests, plugins, watches, threads.
+    // Closing the engine cancels any pending requests, plugins, watches and workers.
     return await Promise.race([openSource(engine, options, ended).then(run), rejectWhenEnded(ended)])
   } catch (error) {
-    // What an end from outside cuts off fails in its own words.
+    // Report the interruption instead of the errors that it caused.
     if (ended.aborted) throw ended.reason
     throw isAppError(error) ? endingOf(error.body) : error
   } finally {
@@ -60,7 +60,7 @@ export async function withSource<T>(
   }
 }
 
-/** What was given is wrong, or the cluster could not tell: neither is an answer. */
+/** Bad configuration is a usage error. Any other failure leaves the result unknown (exit code 3). */
 function endingOf({ kind, message, causes = [] }: AppErrorBody): WrongCommand | EndWith {
   if (kind === 'badConfig') return new WrongCommand(message, causes)
   printError(message, causes)

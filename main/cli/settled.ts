@@ -1,6 +1,6 @@
 import type { OpenState } from '#shared/ipc/index.ts'
 
-/** After this time a command reports what it has, and names what is missing. */
+/** After this timeout, commands report partial results. */
 const defaultTimeoutMs = 60_000
 
 /** The first settled value of a stream, or its latest value after the timeout. */

@@ -3,7 +3,10 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { WrongCommand } from './ending.ts'
 
-/** Lists the paths of a command line as one context, until the program ends. @throws WrongCommand for a path that is not there */
+/**
+ * Registers the paths as a temporary snapshot context.
+ * @throws UsageError if a path does not exist
+ */
 export async function addSnapshot(
   engine: Engine,
   paths: readonly string[],

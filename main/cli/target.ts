@@ -40,7 +40,10 @@ export interface GetTarget extends WatchTarget {
   readonly name: string | undefined
 }
 
-/** Parses `TYPE[,TYPE...] [NAME...]` or `TYPE/NAME...`. @throws WrongCommand */
+/**
+ * Parses `TYPE[,TYPE...] [NAME...]` or `TYPE/NAME...`.
+ * @throws UsageError
+ */
 export function parseSelections(args: readonly string[], command = 'get'): readonly Selection[] {
   if (args.some(arg => arg.includes('/'))) return args.map(arg => parseTypeAndName(arg, command))
   const [list = '', ...names] = args

@@ -1,35 +1,33 @@
 import { hiddenMark, visibleText } from '#shared/kube/index.ts'
 
-/** A carriage return without a line feed lets what follows overwrite what was read. */
+/** A bare carriage return would let later text overwrite the line. */
 const loneReturn = /\r(?!\n)/g
 
 /**
- * Text as a terminal may have it. Control characters could move its cursor, rename its window,
- * write its clipboard or make it answer; direction marks reorder what is read. All of them show
- * as marks.
+ * Replaces control and bidirectional characters with visible escapes. Otherwise they could move the cursor,
+ * set the window title, write the clipboard, trigger terminal replies or reorder text.
  */
 export function terminalText(text: string): string {
   return visibleText(text).replace(loneReturn, hiddenMark(0x0d))
 }
 
-/** Passes every string that is written to the stream through `terminalText`. Buffers are unchanged. */
+/** Passes every string written to the stream through `escapeForTerminal`. Buffers are unchanged. */
 export function escapeWrites(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...args: readonly unknown[]) => boolean
   stream.write = ((chunk: unknown, ...rest: readonly unknown[]) =>
     write(typeof chunk === 'string' ? terminalText(chunk) : chunk, ...rest)) as typeof stream.write
 }
 
-/** Cluster content as one line of plain text. */
+/** Escapes untrusted text and collapses it to one line. */
 export function oneLine(text: string): string {
   return visibleText(text).replaceAll(/[\t\r\n]+/g, ' ')
 }
 
-/** A message that may have several lines. Only its first line can start at the margin. */
+/** Escapes a message and indents every line after the first. */
 export function hanging(text: string): string {
   return text.split(/\r?\n/).map(oneLine).join('\n  ')
 }
 
-/** Each line of a message, indented. */
 export function indented(text: string, indent = '  '): readonly string[] {
   return text.split(/\r?\n/).map(line => `${indent}${line}`)
 }

@@ -35,7 +35,7 @@ export interface TestReport {
   readonly results: readonly TestResult[]
   /** Suites that could not be read. */
   readonly errors: readonly Located[]
-  /** Validations that no test made fail. */
+  /** Validations that never failed in any test. */
   readonly untested: readonly (Validation & { readonly file: string })[]
 }
 
@@ -59,7 +59,6 @@ function hasSuiteFields(document: string): boolean {
   return (has('policies') && has('results')) || (suiteKind.test(document) && has('tests'))
 }
 
-/** @throws Error */
 function readText(file: string): string {
   const stats = statSync(file)
   if (!stats.isFile()) throw new Error('it is not a regular file')
@@ -95,7 +94,7 @@ function suitesIn(folder: string): readonly string[] {
   })
 }
 
-/** @throws WrongCommand for a path that cannot be read or has no suites */
+/** @throws UsageError for a path that cannot be read or has no suites */
 export function findSuites(paths: readonly string[]): readonly string[] {
   const files = paths.flatMap(path => {
     let found: readonly string[]

@@ -28,7 +28,6 @@ export interface TraceOptions extends SourceOptions, QuestionOptions, InputOptio
   readonly output: 'text' | 'json'
 }
 
-/** Exit codes of `trace`. */
 const codes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
 export function addTrace(program: Command, version: string, source: (command: Command) => Command): void {
@@ -69,7 +68,11 @@ export function addTrace(program: Command, version: string, source: (command: Co
     .action((options: TraceOptions) => trace(options, version))
 }
 
-/** Traces every object of the input. @throws EndWith the exit code; WrongCommand for what is no request */
+/**
+ * Traces every input object.
+ * @throws ExitError with the exit code
+ * @throws UsageError for an invalid request
+ */
 async function trace(options: TraceOptions, version: string): Promise<void> {
   if (options.asGroup.length > 0 && options.as === undefined) throw new WrongCommand('--as-group needs --as.')
   if (options.filename?.includes('-') && options.old === '-')
@@ -122,7 +125,7 @@ async function readOldObject(path: string): Promise<string> {
   return JSON.stringify(first?.object)
 }
 
-/** @throws WrongCommand if the object's namespace contradicts -n */
+/** @throws UsageError if the object's namespace contradicts -n */
 function requestNamespace(opened: OpenedSource, input: InputObject | null, flag: string): string {
   if (input === null) return defaultNamespace(opened, flag)
   const declared = declaredNamespace(input.object)
@@ -160,7 +163,7 @@ async function tracedOf(
     const predicted = { request, trace, check: null, predicted: trace.verdict }
     return options.dryRun === 'server' ? await withDryRun(opened, question, predicted) : predicted
   } catch (error) {
-    // What cannot be found out is neither allowed nor denied.
+    // Only invalid requests are usage errors. Other failures leave the verdict unknown.
     if (!isAppError(error) || isCancelled(error)) throw error
     const { kind, message } = error.body
     if (kind !== 'invalid' && kind !== 'gone') throw error
@@ -184,7 +187,10 @@ async function withDryRun(
   return { ...predicted, trace: check.trace, check }
 }
 
-/** @throws WrongCommand for a kind that is not served; AppError where that is not known */
+/**
+ * @throws UsageError if the kind is not served
+ * @throws AppError if discovery is incomplete
+ */
 function infoOf(opened: BatchSource, placed: InputObject | null, options: TraceOptions): ResourceInfo | null {
   const { api } = opened
   if (options.resource === undefined)
@@ -198,7 +204,7 @@ function infoOf(opened: BatchSource, placed: InputObject | null, options: TraceO
   try {
     return findKind(api, options.resource, isDump(opened))
   } catch (error) {
-    // Where parts of the API could not be read, the kind may be in them.
+    // The kind may belong to an API group whose discovery failed.
     if (!isAppError(error) || (error.body.causes ?? []).length > 0) throw error
     throw new WrongCommand(error.body.message)
   }

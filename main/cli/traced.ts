@@ -8,21 +8,21 @@ import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
 import { indented, oneLine } from './terminal.ts'
 
-/** Version of the JSON of traces; see docs/trace.md. */
+/** Version of the JSON output format. See docs/trace.md. */
 export const traceJsonVersion = 1
 
 export interface TracedRequest {
   readonly request: TraceRequest
   readonly trace: Trace
-  /** What the server said, where it was asked. */
+  /** The dry run result, or null if no dry run was sent. */
   readonly check: CheckAnswer | null
   /** A dry run was requested, but the result depends on earlier documents. */
   readonly isDryRunSkipped?: true
-  /** The verdict before the server was asked. */
+  /** The verdict predicted before the dry run. */
   readonly predicted?: Trace['verdict']
 }
 
-/** The JSON of docs/trace.md: of one request its trace, of several a list of them. */
+/** Returns one trace for a single request, or a list for several. See docs/trace.md. */
 export function traceJson(traced: readonly TracedRequest[]): unknown {
   const [first, ...others] = traced
   if (first !== undefined && others.length === 0) return oneJson(first)
@@ -125,7 +125,7 @@ const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
   unknown: '?  unknown',
 }
 
-/** A trace for readers: the verdict first, then each step that had a say. */
+/** Formats the verdict, followed by the matching steps. */
 export function traceText(traced: TracedRequest, showsAll: boolean): string {
   const own = requestText(traced, showsAll)
   const pod = podOf(traced)
@@ -203,7 +203,7 @@ function openLine(trace: Trace): string {
   return `Unknown: ${who} will deny the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} mutates the object first.`
 }
 
-/** With no difference to tell it is told that there is none. */
+/** States whether the dry run was skipped or matched the prediction. */
 function agreementLine({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
   if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
   if (check === null || predicted === undefined || check.differences.length > 0) return []
@@ -271,7 +271,7 @@ function linesOf(step: TraceStep): readonly string[] {
   ].filter(part => part !== '')
   const who = origin?.kind === kind ? [originText(origin)] : native
   const seen = certainty === 'observed' ? ' (observed)' : ''
-  // What comes before it may still change what it decides on.
+  // An earlier mutation may still change the outcome.
   const said = outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomes[outcome]
   const [head = ''] = alignColumns([said.padEnd(20), who.join(', ')], [])
   const deciding = expressions.filter(({ explanation }) => explanation !== undefined)

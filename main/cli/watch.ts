@@ -15,8 +15,8 @@ import type { GetOptions, GetTarget } from './target.ts'
 import { hanging } from './terminal.ts'
 
 /**
- * Prints the current objects and then every change, until `ended` aborts.
- * @throws AppError when none of the targets can be listed and retrying would not help
+ * Prints the current objects and then every change, until `signal` aborts.
+ * @throws AppError if no target can be listed and retrying would not help
  */
 export async function watchRows(
   watches: Watches,

@@ -49,7 +49,7 @@ export function addWhoCan(
           const target = resource.startsWith('/')
             ? { resource, name: '' }
             : resolveTarget(source, resource, name ?? '', options.subresource)
-          // A question about Namespaces is not limited to the context's own.
+          // Queries about Namespace objects do not default to the context's namespace.
           const fallback = /^namespaces(\/|$)/.test(target.resource)
             ? ''
             : source.entry.namespace || 'default'
@@ -97,7 +97,7 @@ function resolveTarget(
   }
 }
 
-/** A snapshot does not list them. */
+/** Snapshots have no subresource discovery. */
 const commonSubresources = ['status', 'scale', 'log', 'exec', 'attach', 'portforward', 'proxy', 'eviction']
 
 const nodeResources =

@@ -49,7 +49,7 @@ function ruleOf(target: CauseTarget): string {
   return target.type === 'webhook' ? target.selection.webhook : ''
 }
 
-/** Returns whether the answer is complete. */
+/** Returns whether the result is complete. */
 async function printCauses(source: OpenedSource, text: string, options: WhyOptions): Promise<boolean> {
   const { engine, entry, api, ended } = source
   const params = { contexts: [entry.id], text, namespace: options.namespace ?? '' }

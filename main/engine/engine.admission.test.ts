@@ -38,7 +38,7 @@ const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
   ...over,
 })
 
-/** Opens a stream and waits for a value; what it holds is released at the end. */
+/** Opens a stream, waits for a value that matches `predicate`, then closes the stream. */
 async function firstValue<Value>(
   open: (notify: () => void) => OpenState<never, Value>,
   claim: (value: Value) => boolean,
@@ -93,7 +93,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
       resource,
       operation,
       object: { type: 'text', text: text(long) },
-      // There is none of the name, so what is deleted is said to be stored.
+      // The object does not exist in the cluster, so supply the old version.
       ...(operation === 'CREATE' ? {} : { old: text(operation === 'UPDATE' ? `${long}-before` : long) }),
     })
     const [small, large] = [await traced(about('b')), await traced(about('b'.repeat(200_000)))]

@@ -27,7 +27,7 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-/** The findings of a context once nothing is being read any more. */
+/** Returns a context's findings once loading has finished. */
 async function settled(context: string): Promise<FindingsView> {
   await engine.contexts.open(context)
   let wake: () => void = () => undefined
@@ -203,7 +203,7 @@ describe('the findings of a dump', () => {
   })
 })
 
-/** Watches that are open once those of the last view have ended. */
+/** Waits for the number of open watches to stabilize and returns it. */
 async function quiet(): Promise<number> {
   for (let last = -1; ; ) {
     if (engine.watches.openCount === last) return last
@@ -215,7 +215,7 @@ async function quiet(): Promise<number> {
 describe('the findings of the sample cluster', () => {
   it('are those of its faults, with engines and health, and leave nothing open', async () => {
     await settled('sample')
-    // What an open context follows by itself.
+    // Baseline: the watches that any open context has.
     const before = await quiet()
     const view = await settled('sample')
     const ids = new Set<string>(view.findings.map(({ id }) => id))
@@ -228,7 +228,7 @@ describe('the findings of the sample cluster', () => {
   })
 })
 
-/** Paths that were asked of a context since it was opened, once no more come for a second. */
+/** Returns the paths requested from a context, once it has been idle for a second. */
 async function asked(context: string): Promise<readonly string[]> {
   let tick: () => void = () => undefined
   const state = engine.handlers['diagnostics.timings']({ context }, () => tick())
@@ -263,7 +263,7 @@ describe('what findings read', () => {
     await expect.poll(serving).toEqual(['known'])
     expect((await asked(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
-    // Remembered for as long as the context is open, and no longer.
+    // The opt-in lasts until the context is closed.
     const again = openState()
     await expect.poll(() => again.take()?.readsSecrets).toBe(true)
     again.close()

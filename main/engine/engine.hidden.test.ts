@@ -8,7 +8,7 @@ import type { AuditView, OpenState, TraceQuestion, TraceView } from '#shared/ipc
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
-/** Values of Secrets stay in main, whatever is asked of admission: whole, in part, decoded or transformed. */
+/** Admission responses must never expose Secret values, even partially, decoded or transformed. */
 let folder: string
 let engine: Engine
 const planted: string[] = []
@@ -23,7 +23,7 @@ beforeAll(async () => {
   await engine.contexts.open(context)
   const api = engine.contexts.get(context)
   const { data } = (await api.get(webTls)) as unknown as { readonly data: Readonly<Record<string, string>> }
-  // The frame of a PEM file is no secret, and its words are everywhere.
+  // Strip the PEM header and footer, which would cause false positives.
   for (const value of Object.values(data))
     planted.push(
       value,
@@ -38,7 +38,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** Parts of eight characters of what was planted, in some spellings, that a value holds. */
+/** Returns the 8-character fragments of the secrets found in `value`, in original, upper or lower case. */
 function leaksIn(value: unknown): readonly string[] {
   const text = typeof value === 'string' ? value : JSON.stringify(value)
   const parts = new Set<string>()

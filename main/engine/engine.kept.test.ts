@@ -8,7 +8,7 @@ import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { createEngine, type Engine } from './engine.ts'
 
-/** What is typed and written stays in the files of drafts and journal: no support bundle has it, and clearing ends it. */
+/** User input is stored only in the draft and history files, and must not reach support bundles. */
 let folder: string
 let engine: Engine
 const context = sampleEntry.id
@@ -41,7 +41,7 @@ afterAll(async () => {
 
 const kept = () => settingsFolder({ HOME: folder }, process.platform)
 
-/** Text of every file below the folder of what is kept. */
+/** Returns the concatenated contents of all files in the settings folder. */
 const onDisk = () =>
   readdirSync(kept(), { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
@@ -84,7 +84,7 @@ async function bundleTexts(hidesNames: boolean): Promise<string> {
 }
 
 test('a support bundle has neither drafts nor values of the journal', async () => {
-  // They are there to be found.
+  // Sanity check: the markers were written to disk.
   const { first, second, draft, secret } = planted
   for (const value of [first, second, draft]) expect(onDisk()).toContain(value)
   expect(onDisk()).not.toContain(secret)

@@ -1,6 +1,7 @@
 /**
- * Less data never gives a different definite answer. CI draws one fault of each type, and the soak tries all.
- * GATEHOUSE_SEED draws other faults, and GATEHOUSE_FAULTS selects them by a pattern such as `forbid pods`.
+ * Missing data may make a result unknown, but must never change a definite result. CI injects one random
+ * fault of each type; the soak run injects all. GATEHOUSE_SEED changes the selection, and GATEHOUSE_FAULTS
+ * selects faults by a pattern such as `forbid pods`.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,4 +1,4 @@
-/** Logs of the sample cluster and of dumps, through the engine. */
+/** Tests log streaming from the sample cluster and from snapshots. */
 import { randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterEach(() => {
   for (const stream of open) stream.close()
   open.clear()
-  // Each open context follows its kinds.
+  // Each open context keeps two watches for discovery.
   expect(engine.watches.openCount).toBe(2 * engine.contexts.sessions.get().length)
 })
 afterAll(async () => {
@@ -131,7 +131,7 @@ describe('the sample cluster', () => {
     const known = new Set(textsOf(second))
     expect(first.keys).toContain('req.url')
     expect(first.levels.info).toBeGreaterThan(10)
-    // The first seconds may have gone out of the time that is asked for.
+    // The oldest lines may have left the `sinceSeconds` window between the two reads.
     expect(
       textsOf(first)
         .slice(20)

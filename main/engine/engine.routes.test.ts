@@ -25,7 +25,7 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-/** The changes replace the objects with the same name. */
+/** Returns the NetworkPolicy problems after `changes` replace the fixture objects of the same name. */
 async function problemsWith(changes: typeof routeObjects) {
   const byId = new Map(
     [...routeObjects, ...changes].map(each => [`${each.kind}/${each.metadata.name}`, each]),

@@ -12,9 +12,8 @@ import { Authority } from '#test/support/session/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 /**
- * A credential is planted in every place where one can live, the engine is used until each of them
- * could have got into a message, and then the log and the bundles are searched for all of them in
- * every spelling.
+ * Puts a unique marker in every credential location, triggers errors that could expose it, then searches the
+ * log and support bundles for each marker in every encoding.
  */
 const markers = new Map<string, string>()
 
@@ -24,7 +23,7 @@ function plant(place: string, more = ''): string {
   return marker
 }
 
-/** Spellings of a marker; of base64, the part that does not depend on its surroundings. */
+/** Returns the encodings of a marker. For base64, only the part unaffected by adjacent bytes is used. */
 function spellings(marker: string): readonly string[] {
   const bytes = Buffer.from(marker)
   const base64 = [0, 1, 2].map(offset => {
@@ -44,7 +43,7 @@ function spellings(marker: string): readonly string[] {
     bytes.toString('hex').toUpperCase(),
     ...base64,
     ...base64.map(text => text.replaceAll('+', '-').replaceAll('/', '_')),
-    // The half of it, where a text was cut in the middle.
+    // A prefix, in case the text was truncated.
     marker.slice(0, 20),
   ]
 }
@@ -81,7 +80,7 @@ const secretObject = {
   stringData: { password: secretText },
 }
 
-/** Quotes all that it was sent in its errors, in every spelling, and lets nobody in. */
+/** Rejects requests with errors that echo the credentials in several encodings. */
 async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
   let body = ''
   for await (const chunk of request) body += String(chunk)
@@ -118,14 +117,14 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
     code: 500,
     details: { causes: [{ message: `quoted ${sent}` }] },
   })
-  // In two parts, with the credential torn apart.
+  // Split the response in the middle of the credential.
   const middle = text.indexOf(sent) + 4
   response.writeHead(500, { 'content-type': 'application/json' })
   response.write(text.slice(0, middle))
   setTimeout(() => response.end(text.slice(middle)), 20)
 }
 
-/** A server that lets in: with Secrets, and errors that quote them. */
+/** Accepts any credentials, and serves Secrets and errors that echo them. */
 function open(url: string, response: ServerResponse): unknown {
   const json = (status: number, value: unknown): unknown => {
     response.writeHead(status, { 'content-type': 'application/json' })
@@ -398,7 +397,7 @@ async function readSecrets(context: string): Promise<void> {
   overview.close()
 }
 
-/** Everything that leaves: the log on disk, the log as it is shown, and both bundles as they are written. */
+/** Collects the log files, the log view, the timings and both kinds of support bundle. */
 async function everythingThatLeaves(): Promise<ReadonlyMap<string, string>> {
   const { handlers } = engine
   const found = new Map<string, string>()
@@ -437,7 +436,7 @@ async function everythingThatLeaves(): Promise<ReadonlyMap<string, string>> {
 test('no planted credential reaches the log, the timings or a support bundle, in any spelling', async () => {
   await exercise()
   const texts = await everythingThatLeaves()
-  // What was to be logged was logged: an empty log would prove nothing.
+  // Sanity check: an empty log would pass trivially.
   const log = texts.get('gatehouse.log') ?? ''
   expect(log.match(/context unreachable/g)?.length).toBeGreaterThan(8)
   expect(log).toContain('renderer')

@@ -18,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** The sample cluster has its socket in the temporary folder: without one it cannot start. Windows uses a pipe. */
+/** Makes the sample cluster fail to start, since its socket is in the temp directory (except on Windows). */
 function withoutTemporaryFolder(): void {
   vi.stubEnv('TMPDIR', join(folder, 'not-there'))
 }

@@ -77,20 +77,23 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 export interface EngineOptions {
   readonly host: AppInfo['host']
   readonly version: string
-  /** Stands in for `KUBECONFIG`. */
+  /** Overrides `KUBECONFIG`. */
   readonly kubeconfig?: string | undefined
   /** `--as`, `--as-group` and `--as-uid`. Applies to kubeconfig contexts only. */
   readonly impersonate?: ImpersonationOverride | undefined
   /** Exec plugins use this process's terminal instead of the window. */
   readonly usesTerminal?: boolean
-  /** A window opens the sample cluster if it is the only context, so the cluster starts while the page loads. */
+  /** If the sample cluster is the only context, start it early, while the window loads. */
   readonly opensWindow?: boolean
-  /** Login shell variables that override `env`, but never move the settings folder. Null if the shell failed. */
+  /**
+   * Login shell variables. They override `env`, except for locating the settings folder. Null if the shell
+   * failed.
+   */
   readonly shellEnv?: Readonly<Record<string, string | undefined>> | null
   readonly env?: Readonly<Record<string, string | undefined>>
 }
 
-/** The product without a window: what both hosts and the command line run. */
+/** The application backend, shared by the desktop host, the browser host and the CLI. */
 export interface Engine {
   /** Everything but `host.*`, which the host adds. */
   readonly handlers: EngineHandlers
@@ -101,23 +104,21 @@ export interface Engine {
   readonly contexts: Contexts
   readonly signIns: SignIns
   readonly watches: Watches
-  /** Dumps that are listed as contexts. */
   readonly dumps: Dumps
-  /** Answers what admission does with a request. */
   readonly traces: Traces
   readonly opa: Opa
-  /** The one path on which clusters are changed. */
+  /** All cluster writes go through this service. */
   readonly writes: Writes
-  /** Whether a port-forward listens on a port of this machine. */
+  /** Whether a port forward is listening on this local port. */
   isForwarded(port: number): boolean
-  /** The machine slept, or its network changed. */
+  /** Call after the machine resumes from sleep or the network changes. */
   wake(): void
   close(): Promise<void>
 }
 
 const clock = systemClock
 
-/** Builds the domains and joins what they answer. Contacts nobody. */
+/** The composition root: creates all services and merges their IPC handlers. Makes no network requests. */
 export async function createEngine(options: EngineOptions): Promise<Engine> {
   const env = environmentOf(options)
   const folder = settingsFolder(options.env ?? process.env, process.platform)
@@ -244,7 +245,7 @@ interface Parts {
   readonly folder: string
 }
 
-/** What contexts are made of: where each leads, and how a session with it is opened. */
+/** Dependencies for resolving a context's target and opening its session. */
 function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches, sample, signIns }: Parts) {
   const { log, recorder, secrets } = diagnostics
   const pluginPath = createPluginPath(env, clock)
@@ -275,7 +276,6 @@ function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches
   }
 }
 
-/** Answers of the domains that show what open contexts hold. */
 function viewHandlers(
   { kubeconfig, diagnostics, dumps, watches, settings, opa }: Parts,
   contexts: Contexts,
@@ -333,7 +333,7 @@ function predictImpact({ dumps, watches, opa }: Parts, contexts: Contexts, write
   ])
 }
 
-/** Logs, terminals, port-forwards and copies of files. */
+/** Logs, terminals, port forwards and file transfers. */
 function streamsOf(
   { diagnostics: { log }, watches, settings, kubeconfig, env, dumps, folder }: Parts,
   contexts: Contexts,
@@ -371,12 +371,12 @@ function streamsOf(
 interface ChangeParts {
   readonly objects: ReturnType<typeof createObjects>
   readonly traces: Traces
-  /** Of what is kept on this machine. */
+  /** The settings folder. */
   readonly folder: string
   readonly home: string
 }
 
-/** The one write path, and all that plans by it. */
+/** Creates the write service and the features that depend on it. */
 function changesOf(
   { diagnostics: { log }, watches, settings, kubeconfig }: Parts,
   contexts: Contexts,
@@ -433,7 +433,6 @@ function changesOf(
   }
 }
 
-/** The listed dumps; those that are remembered are in the settings. */
 function dumpsOf(
   settings: SettingsStore,
   home: string,
@@ -452,22 +451,22 @@ function dumpsOf(
   })
 }
 
-/** A dump is read and served for as long as its session is open; a session that tries again has it read again. */
+/** Closes the snapshot when its session closes, and reloads it when the user retries. */
 function endingDump(session: OpenedSession, dumps: Dumps): OpenedSession {
   session.state.subscribe(({ phase, reason }) => {
     if (phase === 'closed') dumps.close(session.context)
-    // An attempt of its own keeps the reason of the last one: only a person's has the dump read again.
+    // Automatic reconnects keep the previous `reason`, so a missing reason means a manual retry.
     else if (phase === 'connecting' && reason === undefined) dumps.retry(session.context)
   })
   return session
 }
 
-/** The namespace that a context names; the sample and dumps name none. */
+/** Returns the context's default namespace, or '' for the sample cluster and snapshots. */
 function ownNamespace(kubeconfig: Kubeconfig, context: ContextId): string {
   return kubeconfig.find(context)?.origin === 'kubeconfig' ? kubeconfig.resolve(context).namespace : ''
 }
 
-/** Every context with what is known of it now, for a support bundle. */
+/** Collects the current state of every context for a support bundle. */
 function bundleContexts(kubeconfig: Kubeconfig, contexts: Contexts): readonly BundleContext[] {
   const sessions = new Map(contexts.sessions.get().map(session => [session.context, session]))
   const figures = new Map(contexts.figures().map(each => [each.context, each]))

@@ -12,7 +12,7 @@ import {
 
 export type Found = Pick<Discovery, 'resources' | 'failures'>
 
-/** Asks for aggregated discovery, and takes the older forms where a server has nothing newer. */
+/** Requests aggregated discovery, falling back to the legacy format on older servers. */
 export const aggregatedAccept = [
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
   'application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList',
@@ -24,8 +24,8 @@ export function isAggregated(document: unknown): boolean {
 }
 
 /**
- * Resources of an APIGroupDiscoveryList. A group-version that the aggregator could not refresh
- * (`freshness: Stale`) keeps what it has and is named as a failure.
+ * Parses an APIGroupDiscoveryList. A group version with `freshness: Stale` keeps its resources and is also
+ * reported as a failure.
  */
 export function readAggregated(document: unknown): Found {
   const resources: ResourceInfo[] = []

@@ -98,7 +98,7 @@ const things = aggregated([
   { metadata: { name: 'metrics.k8s.io' }, versions: [{ version: 'v1beta1', freshness: 'Stale' }] },
 ])
 
-/** Serves documents by path; those with a tag answer 304 to who has it. */
+/** Serves documents by path. Responds with 304 if the request matches `etag`. */
 function serve(documents: Readonly<Record<string, unknown>>, tag = ''): void {
   server.answer = ({ url, headers }, response) => {
     const document = documents[url.split('?')[0] ?? '']
@@ -364,7 +364,7 @@ test('a schema comes with all that it refers to, and its document once', async (
   await api.schema('acme.com', 'v1', 'Thing')
   expect(server.to('/openapi/v3/apis/acme.com/v1')).toHaveLength(1)
   expect(server.to('/openapi/v3/apis/acme.com/v1')[0]?.url).toContain('hash=A%2FB')
-  // As a Scale, which is of a group of its own and stands with the resources that have one.
+  // Like Scale, this kind is defined in the core document instead of its own group's.
   expect(await api.schema('acme.com', 'v1', 'Scaled')).toMatchObject({ root: 'Scaled' })
   await expect(api.schema('acme.com', 'v1', 'Other')).rejects.toMatchObject({ body: { kind: 'gone' } })
   await expect(api.schema('other', 'v1', 'X')).rejects.toMatchObject({ body: { kind: 'gone' } })

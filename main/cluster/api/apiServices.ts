@@ -1,13 +1,12 @@
 import type { DiscoveryFailure } from '#shared/ipc/index.ts'
 import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
-/** Path of the objects that say which server stands behind a group-version. */
 export const apiServicesPath = '/apis/apiregistration.k8s.io/v1/apiservices'
 
 /**
- * Adds to failures of discovery what the APIService of the group-version says of itself: which
- * service stands behind it, and the message of its condition `Available`.
- * @param list answer to `apiServicesPath`
+ * Adds the backing Service and the `Available` condition's message from each APIService to the matching
+ * discovery failure.
+ * @param list the response from `apiServicesPath`
  */
 export function withConditions(failures: readonly DiscoveryFailure[], list: unknown): DiscoveryFailure[] {
   const words = new Map<string, string>()

@@ -17,10 +17,9 @@ import { resourcePath } from './paths.ts'
 import { OpenApiSchemas } from './schemas.ts'
 import type { ApiClient, ListOptions, ObjectList } from './types.ts'
 
-/** Reviews under way at once. */
 const reviewsAtOnce = 8
 
-/** The API of one open session. Reads discovery as soon as the session is ready. */
+/** Creates the API client for a session. Discovery starts as soon as the session is ready. */
 export function createApi(session: ClusterSession, { clock }: { readonly clock: Clock }): ApiClient {
   const discovery = new FollowedDiscovery(session, clock)
   const schemas = new OpenApiSchemas(session)
@@ -101,7 +100,7 @@ async function listObjects(
   }
 }
 
-/** Items of a list carry neither kind nor apiVersion for built-in kinds; the list's kind tells. */
+/** List items of built-in kinds omit kind and apiVersion, so derive them from the list. */
 function withKind(item: unknown, list: Readonly<Record<string, unknown>>, resource: Resource): KubeObject {
   const kind = stringOf(list.kind).replace(/List$/, '')
   return { apiVersion: apiVersionOf(resource), kind, ...(item as object) } as KubeObject
@@ -125,7 +124,7 @@ async function allowedNamespaces(
   return candidates.filter(namespace => allowed.has(namespace))
 }
 
-/** What a request needs to be authorized. */
+/** The resource attributes of an access review. */
 export interface Right {
   readonly verb: string
   readonly group: string
@@ -135,7 +134,10 @@ export interface Right {
   readonly name?: string
 }
 
-/** Whether the user has a right, by the server's own word. @throws AppError */
+/**
+ * Checks a permission with a SelfSubjectAccessReview.
+ * @throws AppError
+ */
 export async function isAllowed(
   session: ClusterSession,
   right: Right,

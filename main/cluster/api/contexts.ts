@@ -24,28 +24,35 @@ import type { ApiClient, OpenContexts } from './types.ts'
 export interface ContextsSources {
   readonly kubeconfig: Kubeconfig
   readonly clock: Clock
-  /** What it takes to reach a context. Contacts nobody. @throws AppError when its entry cannot be used. */
+  /**
+   * Resolves a context's connection settings without contacting the server.
+   * @throws AppError if its kubeconfig entry is unusable
+   */
   readonly targetOf: (context: ContextId) => Promise<SessionTarget>
-  /** Opens the session: the first thing that contacts a server. */
   readonly openSession: (entry: ContextEntry, target: SessionTarget) => OpenedSession
-  /** Keeps what was opened current until the answer is called. */
+  /** Keeps the client's discovery up to date. Returns a function that stops watching. */
   readonly follow: (api: ApiClient) => () => void
-  /** Called once a context was opened, to remember it. */
   readonly opened: (context: ContextId) => void
   readonly agreed: (context: ContextId) => void
-  /** Told of a mistake of ours. */
+  /** Called with unexpected errors. */
   readonly onBug: (error: unknown) => void
 }
 
-/** The open contexts: who is connected, and how that stands. */
+/** Manages the open contexts and their connection state. */
 export interface Contexts extends OpenContexts {
   readonly sessions: ReadonlyObservable<readonly SessionState[]>
-  /** Answers the client there is when the context is open. @throws AppError when its entry cannot be used. */
+  /**
+   * Returns the existing client if the context is already open.
+   * @throws AppError if its kubeconfig entry is unusable
+   */
   open(context: ContextId): Promise<ApiClient>
   close(context: ContextId): void
-  /** After sleep or a change of network: all connections are tested now. */
+  /** Rechecks all connections, for use after sleep or a network change. */
   wake(): void
-  /** Drops the failure that is shown and connects again now. @throws AppError `notOpen` */
+  /**
+   * Clears the current error and reconnects immediately.
+   * @throws AppError `notOpen`
+   */
   retry(context: ContextId): void
   figures(): readonly ConnectionFigures[]
   closeAll(): void
@@ -57,7 +64,7 @@ export function createContexts(sources: ContextsSources): Contexts {
 
 interface Opening {
   readonly api: Promise<ApiClient>
-  /** Aborted when the context is closed before it is open. */
+  /** Aborted if the context is closed while it is opening. */
   readonly closing: AbortController
 }
 
@@ -65,16 +72,16 @@ interface Opened {
   readonly session: OpenedSession
   readonly api: ApiClient
   readonly entry: ContextEntry
-  /** What the connection is made with, to see whether a changed kubeconfig concerns it. */
+  /** The connection settings in use, compared with the kubeconfig after each reload. */
   target: SessionTarget
-  /** What became of the entry since; null while it is as it was. */
+  /** How the kubeconfig entry changed after the context was opened. Null if it is unchanged. */
   change: EntryChange | null
-  /** A connection that was never made has nothing to lose by a changed entry. */
+  /** If the session has never connected, any entry change can be applied automatically. */
   wasReady: boolean
   readonly stop: () => void
 }
 
-/** All contexts are woken within this time. */
+/** The period over which wake-ups are spread. */
 const wakeSpreadMillis = 800
 
 class OpenedContexts implements Contexts {
@@ -109,7 +116,7 @@ class OpenedContexts implements Contexts {
   }
 
   close(context: ContextId): void {
-    // Opened again meanwhile, it starts anew.
+    // Abandon a pending open, so that a later `open` starts over.
     this.#opening.get(context)?.closing.abort()
     this.#opening.delete(context)
     const opened = this.#open.get(context)
@@ -123,7 +130,7 @@ class OpenedContexts implements Contexts {
 
   wake(): void {
     for (const timer of this.#waking) timer.cancel()
-    // One after the other: twenty contexts with all their streams connect at this moment.
+    // Stagger the contexts so that their streams do not all reconnect at once.
     const pause = wakeSpreadMillis / Math.max(this.#open.size, 1)
     this.#waking = [...this.#open.values()].map(({ session }, index) =>
       this.#sources.clock.after(index * pause, () => session.wake()),
@@ -150,7 +157,7 @@ class OpenedContexts implements Contexts {
     const target = await targetOf(context)
     const entry = kubeconfig.find(context)
     if (closing.aborted) throw cancelled(context)
-    // Closed while the target was worked out: a session opened now would keep the process alive.
+    // If shutdown began while resolving the target, a new session would keep the process alive.
     if (entry === null || this.#isClosed) throw notOpen(context)
     const session = openSession(entry, target)
     const api = createApi(session, { clock })
@@ -162,7 +169,7 @@ class OpenedContexts implements Contexts {
     }
     this.#open.set(context, { session, api, entry, target, change: null, wasReady: false, stop })
     this.#refresh()
-    // Creating a session and saving the settings are both slow the first time, so they get separate turns.
+    // Yield, because creating a session and saving the settings are both slow the first time.
     await nextTurn()
     this.#sources.opened(context)
     return api
@@ -178,7 +185,7 @@ class OpenedContexts implements Contexts {
     this.sessions.set([...this.#open.values()].map(stateOf))
   }
 
-  /** Looks at what a reading of the files changed for the open contexts; the others need nothing. */
+  /** Checks the open contexts for changes after a kubeconfig reload. */
   async #retargetChanged(): Promise<void> {
     for (const [context, opened] of [...this.#open]) {
       const before = opened.change
@@ -202,7 +209,7 @@ class OpenedContexts implements Contexts {
     }
   }
 
-  /** What is to be said of the entry; takes up by itself what leads to the same server as the same user. */
+  /** Classifies an entry change. Applies it automatically if the server and user are unchanged. */
   #changeOf(opened: Opened, present: SessionTarget | AppError): EntryChange | null {
     const since = this.#sources.clock.now()
     const { change } = opened
@@ -217,7 +224,7 @@ class OpenedContexts implements Contexts {
     opened.target = withRefreshedTokens(opened.target, present)
     if (opened.session.state.get().phase === 'loginNeeded') opened.session.wake()
     const parts = changedParts(opened.target, present)
-    // As it is in use: nothing happened, or what happened was undone.
+    // The entry matches the settings in use: it is unchanged, or the change was reverted.
     if (parts.length === 0) return change?.type === 'taken' ? change : null
     if (opened.wasReady && !isRenewal(parts)) return steady(change, { type: 'changed', parts, since })
     opened.target = present
@@ -236,7 +243,7 @@ class OpenedContexts implements Contexts {
   }
 }
 
-/** The change that is said already, with its time, when the new one says the same. */
+/** Returns `before` if only the timestamp differs, to preserve the original time. */
 function steady(before: EntryChange | null, after: EntryChange): EntryChange {
   const said = (change: EntryChange): string => JSON.stringify({ ...change, since: 0 })
   return before !== null && said(before) === said(after) ? before : after
@@ -256,7 +263,6 @@ function cancelled(context: ContextId): AppError {
   return new AppError({ kind: 'cancelled', context, message: 'The context was closed while it was opening.' })
 }
 
-/** Answers the protocol's `contexts.*`. */
 export function contextHandlers(contexts: Contexts, sources: ContextsSources): HandlersOf<'contexts'> {
   const { kubeconfig } = sources
   return {

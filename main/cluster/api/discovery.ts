@@ -9,21 +9,20 @@ import { budgetOf } from './budget.ts'
 import { readGrouped } from './grouped.ts'
 import { markPreferred } from './preferred.ts'
 
-/** Discovery is read again this often in milliseconds, for servers where CRDs may not be watched. */
+/** Polling covers servers on which the user cannot watch CRDs. */
 const rereadAfter = 60_000
 
-/** The core API and the groups: two documents, read and kept apart. */
+/** The core API and the API groups are fetched and cached separately. */
 const roots = ['/api', '/apis'] as const
 type Root = (typeof roots)[number]
 
-/** What was found below a root, and the tag of the document that said so. */
 interface Half {
   readonly found: Found
-  /** Empty where the server gives none, or where parts are missing and must be read again. */
+  /** Empty if the server sent no ETag, or if the result is incomplete and must be fetched again. */
   readonly etag: string
 }
 
-/** Keeps what a server offers current: read when the session gets ready, on demand, and now and then. */
+/** Caches API discovery. Refreshes when the session becomes ready, on demand, and periodically. */
 export class FollowedDiscovery {
   readonly #session: ClusterSession
   readonly #clock: Clock
@@ -52,7 +51,7 @@ export class FollowedDiscovery {
     return this.#value
   }
 
-  /** Reads again; calls during a reading share one more. Never rejects. */
+  /** Calls made during a refresh are coalesced into one more refresh. Never rejects. */
   refresh(): Promise<void> {
     if (this.#running !== null) {
       this.#again = true
@@ -101,12 +100,12 @@ export class FollowedDiscovery {
       resources: markPreferred(halves.flatMap(half => half.found.resources)),
       failures: [...missing, ...failures],
     }
-    // The same value stays the same object, so that nobody looks at it again for nothing.
+    // Skip unchanged results so that subscribers are not notified needlessly.
     if ((before.readAt > 0 || !isComplete) && isSame(found, before)) return
     this.#value.set({ ...found, readAt: isComplete ? this.#clock.now() : before.readAt })
   }
 
-  /** Says of each group-version that is missing what its APIService says; that may be denied. */
+  /** Adds APIService conditions to the failures, if APIServices can be listed. */
   async #explained(failures: readonly DiscoveryFailure[]): Promise<readonly DiscoveryFailure[]> {
     if (failures.length === 0) return failures
     try {
@@ -117,13 +116,17 @@ export class FollowedDiscovery {
     }
   }
 
-  /** Why a half could not be read: what was known of it stays, for its kinds are most likely still there. */
+  /**
+   * Refreshes one root and returns any failure. On failure the cached result is kept, since it is probably
+   * still valid.
+   */
   async #readHalf(root: Root): Promise<readonly DiscoveryFailure[]> {
     try {
       const known = this.#halves.get(root)
       const { etag, document } = await this.#fetch(root, known?.etag ?? '')
       if (document === null) return []
-      // Lets other I/O run between parsing and reading thousands of kinds. The first immediate runs before any.
+      // Yield to I/O before processing thousands of kinds. Twice, because the first immediate runs before any
+      // I/O.
       await nextTurn()
       await nextTurn()
       const found = isAggregated(document)
@@ -142,7 +145,7 @@ export class FollowedDiscovery {
     }
   }
 
-  /** @returns a null document when it still is the one with this tag */
+  /** @returns a null document if the server responds with 304 Not Modified */
   async #fetch(path: string, etag: string): Promise<{ readonly etag: string; readonly document: unknown }> {
     const response = await this.#session.request({
       method: 'GET',
@@ -160,7 +163,7 @@ export class FollowedDiscovery {
   }
 }
 
-/** Kind by kind, so that thousands of kinds are never one text. */
+/** Compares kinds one at a time to avoid serializing thousands into one string. */
 function isSame(found: Found, before: Found): boolean {
   return (
     found.resources.length === before.resources.length &&

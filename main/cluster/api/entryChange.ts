@@ -2,7 +2,7 @@ import { idTokenClaims, type ResolvedContext } from '#main/cluster/kubeconfig/in
 import type { SessionTarget } from '#main/cluster/session/index.ts'
 import type { EntryPart } from '#shared/ipc/index.ts'
 
-/** Fields of a resolved context, by the word that people have for them. */
+/** Fields of a resolved context, grouped by user-facing label. */
 const fieldsOfPart: Readonly<Record<Exclude<EntryPart, 'other fields'>, readonly (keyof ResolvedContext)[]>> =
   {
     server: ['server'],
@@ -13,7 +13,7 @@ const fieldsOfPart: Readonly<Record<Exclude<EntryPart, 'other fields'>, readonly
     namespace: ['namespace'],
   }
 
-/** Which parts of the entry differ, in the order of their weight; none when the targets are equal. */
+/** Returns the parts of the entry that differ, most significant first. */
 export function changedParts(before: SessionTarget, after: SessionTarget): readonly EntryPart[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return []
   if (before.type !== 'kubeconfig' || after.type !== 'kubeconfig') return ['other fields']
@@ -25,23 +25,19 @@ export function changedParts(before: SessionTarget, after: SessionTarget): reado
   return parts.length > 0 ? parts : ['other fields']
 }
 
-/**
- * True for what leads to the same server as the same user: renewed credentials, a renewed
- * authority. Such a change may be taken up without a question, as kubectl does.
- */
+/** Whether only the credentials or the CA changed. Like kubectl, we apply such changes without prompting. */
 export function isRenewal(parts: readonly EntryPart[]): boolean {
   return parts.every(part => part === 'credentials' || part === 'certificate authority')
 }
 
-/** Whether two entries are one under two names: all but the name is equal. */
 export function isSameButName(one: ResolvedContext, other: ResolvedContext): boolean {
   const withoutName = ({ id: _id, name: _name, ...rest }: ResolvedContext): string => JSON.stringify(rest)
   return one.source === other.source && withoutName(one) === withoutName(other)
 }
 
 /**
- * `current` with the OIDC tokens of `latest`, if they belong to the same person. The session reads
- * refreshed tokens from the file itself, and reconnecting for them would end shells and port forwards.
+ * Copies the OIDC tokens of `latest` into `current` if they have the same subject. The session reads
+ * refreshed tokens from the file itself, and reconnecting would end shells and port forwards.
  */
 export function withRefreshedTokens(current: SessionTarget, latest: SessionTarget): SessionTarget {
   if (current.type !== 'kubeconfig' || latest.type !== 'kubeconfig') return current

@@ -19,14 +19,14 @@ interface ServedVersion extends GroupVersion {
   readonly preferred: boolean
 }
 
-/** Requests under way at once: servers with hundreds of groups throttle a burst. */
+/** Servers with hundreds of API groups throttle larger bursts. */
 const atOnce = 8
 
 /**
- * Discovery as servers before 1.26 offer it: one document a group-version. One that cannot be
- * read becomes a failure; the others stay usable.
- * @param core answer to `/api`
- * @param groups answer to `/apis`
+ * Unaggregated discovery for servers before 1.26: one request per group version. A failed request is recorded
+ * and does not affect the others.
+ * @param core the response from `/api`
+ * @param groups the response from `/apis`
  */
 export async function readGrouped(core: unknown, groups: unknown, fetch: Fetch): Promise<Found> {
   const versions = [...coreVersions(core), ...groupVersions(groups)]

@@ -2,7 +2,6 @@ import { observeState } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { OpenContexts } from './types.ts'
 
-/** Answers the protocol's `resources.*` for the open contexts. */
 export function resourceHandlers(
   contexts: OpenContexts,
 ): Omit<HandlersOf<'resources'>, 'resources.namespaces'> {

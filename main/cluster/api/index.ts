@@ -1,7 +1,6 @@
 /**
- * The API of one open context: discovery (aggregated, per group, and with what failed named),
- * OpenAPI schemas on demand, and the verbs that read. Any kind a server offers works through
- * it, custom ones too.
+ * The Kubernetes API client for an open context: discovery, OpenAPI schemas, and get and list for any served
+ * kind, including custom resources.
  */
 export { budgetOf } from './budget.ts'
 export { createApi, isAllowed, type Right } from './client.ts'

@@ -9,9 +9,9 @@ interface Place {
 }
 
 /**
- * Path of a resource, of one of its objects or of a subresource. Each segment is encoded once: RBAC names
- * hold colons. Servers route by the decoded path, so that a segment with a slash would lead elsewhere.
- * @throws AppError `invalid` for what is no segment
+ * Builds the URL path of a collection, object or subresource. Segments are percent-encoded because RBAC names
+ * can contain colons. Slashes are rejected because the server routes on the decoded path.
+ * @throws AppError `invalid` if a segment is not a valid name
  */
 export function resourcePath(resource: Resource, { namespace = '', name, subresource }: Place = {}): string {
   const segments = [
@@ -25,10 +25,7 @@ export function resourcePath(resource: Resource, { namespace = '', name, subreso
   return `/${segments.map(encodeSegment).join('/')}`
 }
 
-/**
- * No name of an object is `.` or `..` or holds a slash or a percent sign. Source: apimachinery,
- * pkg/api/validation/path, IsValidPathSegmentName.
- */
+/** Follows IsValidPathSegmentName in apimachinery, pkg/api/validation/path. */
 function encodeSegment(segment: string): string {
   if (segment === '' || segment === '.' || segment === '..' || /[/%]/.test(segment))
     throw new AppError({

@@ -1,9 +1,9 @@
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /**
- * Marks one version of each resource as preferred: that of the group where it serves the
- * resource, else the first that does. A resource that is only in an older or newer version than
- * the preferred one (`resource.k8s.io/v1alpha3 resourcepoolstatusrequests`) is not lost this way.
+ * Marks one version of each resource as preferred: the group's preferred version if it serves the resource,
+ * otherwise the first that does. This covers resources that exist only in other versions, such as
+ * `resource.k8s.io/v1alpha3 resourcepoolstatusrequests`.
  * @param resources in the server's order of preference
  */
 export function markPreferred(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {

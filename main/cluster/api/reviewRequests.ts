@@ -1,4 +1,4 @@
-/** Asks the API server who the user is and what a user may do. Each function throws AppError. */
+/** Authentication and authorization review requests. Each function throws AppError on failure. */
 
 import {
   type ApiRequest,
@@ -26,7 +26,7 @@ async function statusOf(session: ClusterSession, request: ApiRequest): Promise<F
   throw new AppError({ kind: 'serverFault', message: 'The API server returned a review without a status.' })
 }
 
-/** @param isOwn true to ask about the current user, which needs no permission */
+/** @param isSelf true for a SelfSubjectAccessReview, which needs no extra permission */
 export async function reviewAccess(
   session: ClusterSession,
   question: AuthorizationQuestion,

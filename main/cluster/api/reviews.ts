@@ -7,13 +7,13 @@ import { budgetOf } from './budget.ts'
 import { type OwnRules, readOwnRules, readSelf, reviewAccess } from './reviewRequests.ts'
 
 const maxConcurrentReviews = 8
-/** Questions beyond this limit are not reviewed. */
+/** Reviews beyond this limit are skipped. */
 const maxReviews = 500
 
-/** Permissions cannot be watched, so reviews are repeated after this many milliseconds. */
+/** Permissions cannot be watched, so reviews are repeated at this interval. */
 export const renewedAfter = 60_000
 
-/** `pending` lasts until the first response. `skipped`: a snapshot, or too many reviews. */
+/** `pending` lasts until the first response. `skipped` means a snapshot, or that the limit was reached. */
 type ReviewOutcome<Value> =
   | { readonly state: 'pending' | 'skipped' }
   | { readonly state: 'failed'; readonly reason: string }
@@ -23,7 +23,7 @@ interface Review<Value> {
   readonly send: (signal: AbortSignal) => Promise<Value>
   /** Set for an access review. */
   readonly question?: AuthorizationQuestion
-  /** True if the review is about another user, which needs a permission. */
+  /** Reviewing another user requires permission to create SubjectAccessReviews. */
   readonly isOfOther?: boolean
 }
 
@@ -31,7 +31,7 @@ interface Entry extends Review<unknown> {
   outcome: ReviewOutcome<unknown>
   isSending: boolean
   isWanted: boolean
-  /** When it was answered, on the monotonic clock. */
+  /** On the monotonic clock. */
   at: number
 }
 
@@ -44,14 +44,15 @@ interface ReviewsOptions {
 }
 
 /**
- * The reviews of one view or trace, repeated every minute while they are needed. A view reads outcomes and then
- * calls `settle`. A trace calls `want`. After a review of another user is forbidden, those pause for a minute.
+ * Caches the reviews of one view or trace, and repeats them every minute while they are in use. Views read
+ * outcomes and then call `settle`; traces call `request`. If a review of another user is forbidden, such
+ * reviews pause for a minute.
  */
 export class Reviews {
   readonly #session: ClusterSession
   readonly #options: ReviewsOptions
   readonly #entries = new Map<string, Entry>()
-  /** The keys that were read since the last `settle` or `want`. */
+  /** The keys that were read since the last `settle` or `request`. */
   readonly #read = new Set<string>()
   readonly #closing = new AbortController()
   #waiting: Entry[] = []
@@ -83,7 +84,7 @@ export class Reviews {
     })
   }
 
-  /** Sends the reviews that were read since the last call, and forgets the others. */
+  /** Sends the reviews that were read since the last call, and evicts the others. */
   settle(): void {
     for (const key of this.#entries.keys()) if (!this.#read.has(key)) this.#entries.delete(key)
     const kept = new Set(this.#entries.values())
@@ -91,7 +92,7 @@ export class Reviews {
     this.#start()
   }
 
-  /** Sends the missing access reviews. Earlier answers are kept, but no longer repeated. */
+  /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
   want(questions: readonly AuthorizationQuestion[], self: Subject | null): void {
     if (this.#entries.size + questions.length > maxReviews) {
       // Makes room, so that a long batch of requests does not reach the limit.
@@ -103,7 +104,7 @@ export class Reviews {
     this.#start()
   }
 
-  /** Whether the first review for a question is in flight. */
+  /** Whether the first review for a query is in flight. */
   isPending(question: AuthorizationQuestion): boolean {
     return this.#entries.get(keyOf(question))?.outcome.state === 'pending'
   }
@@ -112,7 +113,7 @@ export class Reviews {
     return this.#entries.get(keyOf(question))?.outcome.state === 'done'
   }
 
-  /** The access reviews so far, in the order of the questions. The answer is null if there is none. */
+  /** Returns the access reviews in request order. `result` is null unless the review succeeded. */
   answers(): readonly {
     readonly question: AuthorizationQuestion
     readonly answer: AuthorizationAnswer | null

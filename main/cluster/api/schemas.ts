@@ -6,19 +6,19 @@ import { apiVersionOf, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
 type Schemas = Readonly<Record<string, unknown>>
 
-/** Documents kept: each is a few MB, and few group-versions are looked at at a time. */
+/** Each document is a few MB, and only a few group versions are in use at a time. */
 const keptDocuments = 6
 
 /**
- * Document of the core group. Kinds of subresources (a Scale, an Eviction, a TokenRequest) do not stand in that of
- * their own group: they stand with the resources that have them, and the core group has them all.
+ * Subresource kinds (Scale, Eviction, TokenRequest) are defined in their parent resource's document instead
+ * of their own group's. The core document contains all of them.
  */
 const coreDocument = 'api/v1'
 
-/** OpenAPI v3 of a server, one document a group-version, read when first asked for. */
+/** Lazily loads a server's OpenAPI v3 documents, one per group version. */
 export class OpenApiSchemas {
   readonly #session: ClusterSession
-  /** By the URL that holds the document's hash, so that a changed document is another one. */
+  /** Keyed by URL, which includes the document's hash, so a changed document is a cache miss. */
   readonly #documents = new LRUCache<string, Promise<Schemas>>({ max: keptDocuments })
 
   constructor(session: ClusterSession) {
@@ -79,7 +79,7 @@ function describes(schema: unknown, group: string, version: string, kind: string
 
 const prefix = '#/components/schemas/'
 
-/** The schema named and all that it refers to, directly or not. */
+/** Returns the root schema and all schemas that it references transitively. */
 function withReferences(schemas: Schemas, root: string): Schemas {
   const found: Record<string, unknown> = Object.create(null) as Record<string, unknown>
   const waiting = [root]

@@ -4,7 +4,7 @@ import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, Resource, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface ListOptions {
-  /** Empty: all namespaces, or a cluster-scoped kind. */
+  /** Empty for all namespaces or a cluster-scoped kind. */
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -21,14 +21,14 @@ export interface ObjectList {
   readonly remaining: number | null
 }
 
-/** The API of one open context: what the server offers, and the verbs that read. */
+/** Discovery and read operations for one open context. */
 export interface ApiClient {
   readonly context: ContextId
   readonly session: ClusterSession
   readonly discovery: ReadonlyObservable<Discovery>
-  /** Reads discovery again; resolves when done. Never rejects: failures are in the value. */
+  /** Never rejects. Failures are reported in `discovery`. */
   refreshDiscovery(): Promise<void>
-  /** The resource as discovery has it, or null when it is not (or not yet) served. */
+  /** Returns null if the resource is not served or has not been discovered yet. */
   find(resource: Resource): ResourceInfo | null
   /** The preferred version of a kind, by group and kind. */
   findKind(group: string, kind: string): ResourceInfo | null
@@ -38,7 +38,7 @@ export interface ApiClient {
   list(resource: Resource, options?: ListOptions): Promise<ObjectList>
   /** @throws AppError */
   schema(group: string, version: string, kind: string): Promise<KindSchema>
-  /** Namespaces of `candidates` in which `verb` on `resource` is allowed (SelfSubjectAccessReview). */
+  /** Filters `candidates` to the namespaces where `verb` is allowed, using SelfSubjectAccessReviews. */
   allowedNamespaces(
     verb: string,
     resource: Resource,

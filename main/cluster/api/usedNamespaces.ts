@@ -4,18 +4,18 @@ import { mostUsedNamespaces } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 
-/** A namespace of the path of a list, a watch or an object: `/api/v1/namespaces/shop/pods`. */
+/** Captures the namespace in a path such as `/api/v1/namespaces/shop/pods`. */
 const ofNamespace = /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/namespaces\/([^/]+)\/./
 
-/** The namespace that a read was about; null when it was about none. */
+/** Returns the namespace of a namespaced GET request, or null for any other request. */
 export function namespaceOf({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string | null {
   const segment = method === 'GET' ? ofNamespace.exec(path)?.[1] : undefined
   return segment === undefined ? null : decodeUrlPart(segment)
 }
 
 /**
- * Remembers the namespaces of a context of which something could be read: where the namespaces may
- * not be listed they are what can be offered. The settings are written for a new one only.
+ * Returns a callback that records the namespaces of successful reads. They are suggested when the user cannot
+ * list namespaces. Settings are written only for a new namespace.
  */
 export function noteNamespaces(settings: SettingsStore, context: ContextId): (request: ApiRequest) => void {
   const known = new Set(ownValue(settings.value.get().usedNamespaces, context))

@@ -24,7 +24,7 @@ const namespaceOf = ({ kind, metadata }: KubeObject): string =>
 const labelOf = (object: KubeObject): string =>
   rbacLabel({ kind: object.kind, namespace: namespaceOf(object), name: object.metadata.name })
 
-/** @param unreadableKinds the kinds of which `stored` may lack objects */
+/** @param unreadableKinds kinds whose objects may be missing from `stored` */
 export function accessEffects(
   stored: readonly KubeObject[],
   changes: readonly Change[],
@@ -35,7 +35,7 @@ export function accessEffects(
   const kept = stored.filter(object => !changed.has(labelOf(object)))
   const objectsOf = (side: keyof Change) => [...kept, ...changes.flatMap(change => change[side] ?? [])]
   const before = new AccessModel(objectsOf('before'), true)
-  // Aggregated rules disappear with their last source, so the stored copies must not count.
+  // Clear the stored aggregated rules, so that they are recomputed from the remaining source roles.
   const aggregated = new Set(
     before.bindings.flatMap(({ role, rules }) => (rules?.[0]?.aggregatedFrom ? rbacLabel(role) : [])),
   )
@@ -67,7 +67,7 @@ export function accessEffects(
   }
 }
 
-/** Drops the empty effects, and puts the dangers first. */
+/** Drops empty effects and sorts those with severity `danger` first. */
 function bySeverity(effects: readonly ImpactEffect[]): readonly ImpactEffect[] {
   return effects
     .filter(({ count }) => count > 0)
@@ -94,7 +94,8 @@ function effectsOf(
     self === null || own.length === 0 ? [] : undoProblem(change, after, self, sources),
   )
   const ownCause = own.length === 0 ? [] : [cause(`You (${self?.username}) would lose`, summary(own))]
-  // An unreadable role that the user keeps may allow undoing the change. Default bindings give users little.
+  // An unreadable role that stays bound to the user may allow an undo. Default bindings grant too little to
+  // matter.
   const keepsUnknownRole =
     self !== null &&
     blocked.length > 0 &&
@@ -134,7 +135,7 @@ function sourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
   ])
 }
 
-/** Why the user could not revert a change afterward. */
+/** Returns the reason the user could not revert the change, or [] if they could. */
 function undoProblem(
   { before, after }: Change,
   model: AccessModel,
@@ -149,7 +150,7 @@ function undoProblem(
   const verbs = before === null ? ['delete'] : after === null ? ['create'] : ['update', 'patch']
   if (!verbs.some(verb => can(verb, object.kind, verb === 'create' ? '' : object.metadata.name)))
     return cause(label, `You would have no permission to ${verbs[0]} it.`)
-  // The API server lets users grant only what they hold, unless they have `bind` or `escalate`.
+  // The API server lets users grant only permissions they have, unless they can `bind` or `escalate`.
   const canGrant = object.kind.endsWith('Binding')
     ? can('bind', textAt(object, 'roleRef', 'kind'), textAt(object, 'roleRef', 'name'))
     : can('escalate')
@@ -161,7 +162,7 @@ function undoProblem(
     : []
 }
 
-/** Such as `get, list secrets in namespace shop; create pods`. */
+/** Example: `get, list secrets in namespace shop; create pods`. */
 function summary(bindings: readonly Binding[]): string {
   const byNamespace = Map.groupBy(bindings, ({ ref }) => ref.namespace)
   const namespaces = [...byNamespace.keys()].sort()

@@ -1,4 +1,4 @@
-/** Who can do what: live answers from RBAC objects, confirmed with access reviews. */
+/** IPC handlers for access queries, computed live from RBAC objects and confirmed with access reviews. */
 
 import { Reviews } from '#main/cluster/api/index.ts'
 import { liveView, type Sources } from '#main/cluster/live/index.ts'

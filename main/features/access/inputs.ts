@@ -19,7 +19,7 @@ export interface AccessSetup {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
-  /** Marks what a snapshot may lack. */
+  /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
   readonly isDump: (context: ContextId) => boolean
 }
@@ -51,7 +51,7 @@ export class RbacReader {
   #items: readonly KubeObject[] = []
   #built: Omit<Rbac, 'notes' | 'gaps'> = { objects: [], model: new AccessModel([]) }
 
-  /** @param namespace the only namespace that matters. Empty for all, and `*` for none. */
+  /** @param namespace the namespace whose roles and bindings are needed: empty for all, `*` for none */
   read(sources: Sources, namespace = ''): Rbac {
     const lists = rbacKinds.map(kind => {
       const all = sources.readKind(rbacGroup, kind, { allowPartial: true })

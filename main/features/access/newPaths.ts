@@ -6,7 +6,7 @@ import { identityOfSubject, rbacLabel, subjectKey, subjectKeysOf } from '#shared
 import { counted } from '#shared/text/index.ts'
 import { cause, effect } from './effects.ts'
 
-/** Leaves out the steps that need an existing Pod or token Secret. */
+/** Excludes steps that need an existing Pod or token Secret. */
 const rbacOnly = { pods: [], tokens: [] }
 
 function pathText({ steps }: EscalationPath): string {
@@ -18,7 +18,7 @@ function pathText({ steps }: EscalationPath): string {
 export function escalationEffect(before: AccessModel, after: AccessModel): ImpactEffect {
   const known = new Set(escalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)))
   const causes = escalationPaths(after, rbacOnly)
-    // A subject that no binding named before may have had a path through an implicit group.
+    // A previously unbound subject may already have had a path through an implicit group.
     .filter(({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => known.has(key)))
     .map(path => cause(rbacLabel(path.subject), pathText(path)))
   const headline = `Would give ${counted(causes.length, 'subject')} a path to cluster-admin`

@@ -20,7 +20,7 @@ interface ScopedRequest {
   readonly inAnyNamespace: boolean
 }
 
-/** What every answer is computed from. */
+/** The inputs needed to evaluate an access query. */
 export interface Question {
   readonly query: AccessQuery
   /** The request for the first verb. */
@@ -36,7 +36,7 @@ export interface Question {
 
 export const maxVerbs = 20
 
-/** The attributes that the API server would pass to its authorizers. */
+/** Builds the request attributes that the API server would pass to its authorizers. */
 export function requestsOf(
   query: AccessQuery,
   resources: readonly ResourceInfo[],
@@ -82,7 +82,7 @@ export function authorizerOf({ reviews }: Question): 'pending' | 'webhook' | 'rb
 export const webhookNote =
   'The cluster also uses a webhook authorizer, such as cloud IAM. The access that it grants cannot be listed.'
 
-/** @param expected the answer of RBAC. The review is repeated when this changes. */
+/** @param expected the locally computed RBAC decision. The review is repeated when it changes. */
 export function reviewOf(
   { reviews, self }: Question,
   identity: Subject,
@@ -97,7 +97,7 @@ export function reviewOf(
   return { state: decision === 'allow' ? 'allowed' : 'denied', reason: reason || error }
 }
 
-/** The subject of a question. Only the current user's groups are known; others get the implicit groups. */
+/** Resolves the query's subject. Only the current user's groups are known; others get the implicit groups. */
 export function identityOf({ query, self }: Question): Subject | null {
   if (query.subject === '') return self
   const identity = identityOfSubject(parseSubject(query.subject))
@@ -106,7 +106,10 @@ export function identityOf({ query, self }: Question): Subject | null {
 
 export const noSubject = 'Choose a subject. The current user is unknown in this context.'
 
-/** A default binding can be edited to name anyone, so only Kubernetes' own components are folded away. */
+/**
+ * Whether the subject is a Kubernetes component. Being in a default binding is not enough, since those can be
+ * edited.
+ */
 export function isComponent({ kind, name, namespace }: RbacSubject): boolean {
   if (kind === 'ServiceAccount') return namespace === 'kube-system' && name !== 'default'
   return /^system:(?!anonymous$|(un)?authenticated$|serviceaccounts)/.test(name)

@@ -22,7 +22,10 @@ const podStores = factStores('objects', ({ namespace, name, object }): AccountUs
     : { namespace, name, serviceAccount: textAt(object, 'spec', 'serviceAccountName') || 'default' },
 )
 
-/** Only the Pods and tokens of accounts that have a path affect the search, so most Pod changes do not repeat it. */
+/**
+ * Compares only the Pods and tokens of accounts with an escalation path, so that unrelated Pod changes do not
+ * rerun the search.
+ */
 function isSameFor(paths: readonly EscalationPath[], one: AccountUses, other: AccountUses): boolean {
   const accounts = new Set(paths.map(({ subject }) => `${subject.namespace}/${subject.name}`))
   const relevant = ({ pods, tokens }: AccountUses) =>
@@ -55,7 +58,7 @@ export class RiskReader {
     })
     this.#pods.look()
     const pods = this.#pods.source()
-    // Only `sources` knows whether a snapshot may lack Pods.
+    // Only `sources` reports whether Pods may be missing from a snapshot.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { form: 'metadata' }) : null
     const notes: readonly SourceNote[] = [
       strictNote('ServiceAccount', accounts),

@@ -1,4 +1,4 @@
-/** Answers about one subject: all of its permissions, and whether it can make one request. */
+/** Queries about one subject: listing its permissions and checking a single request. */
 
 import { printYaml } from '#shared/diff/index.ts'
 import type { PermissionsAnswer, RequestAnswer } from '#shared/ipc/index.ts'
@@ -18,7 +18,7 @@ import { authorizerOf, identityOf, noSubject, type Question, reviewOf, webhookNo
 const maxRules = 5000
 const maxNearest = 10
 
-/** Points out a subject that no binding names, which is often a typing mistake. Empty otherwise. */
+/** Returns a warning if the subject has no bindings, which often indicates a typo. Otherwise returns ''. */
 function unboundNote({ query, rbac }: Question): string {
   const subject = parseSubject(query.subject)
   const key = subjectKey(subject)
@@ -60,7 +60,10 @@ export function permissions(question: Question, defaultNamespace: string): Permi
   }
 }
 
-/** A rules review does not say where a rule applies. No namespace is named `*`, so it has only the cluster-wide rules. */
+/**
+ * A rules review does not report each rule's scope. Querying the nonexistent namespace `*` yields only the
+ * cluster-wide rules.
+ */
 function ownPermissions(
   { query, reviews }: Question,
   identity: Subject,

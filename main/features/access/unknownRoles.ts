@@ -16,7 +16,7 @@ const roleText = ({ ref, role }: Binding): string =>
 const holdsRole = (model: AccessModel, identity: Subject, { ref, role }: Binding): boolean =>
   model.bindingsOf(identity, ref.namespace).some(each => rbacLabel(each.role) === rbacLabel(role))
 
-/** One cause for each subject of the bindings that does not hold their role in `other`. */
+/** Returns a cause for each subject of `bindings` that does not have the same role in `other`. */
 function subjectsWithout(other: AccessModel, bindings: readonly Binding[]): readonly ImpactCause[] {
   const pairs = bindings.flatMap(binding =>
     binding.subjects

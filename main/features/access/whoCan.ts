@@ -76,7 +76,7 @@ function scopeNotes({ query, request, requests }: Question): readonly string[] {
   return notes.filter(each => typeof each === 'string')
 }
 
-/** A `list` or `watch` response has the contents of Secrets too, so an answer for `get` can miss readers. */
+/** `list` and `watch` also return Secret contents, so a query for `get` alone can miss readers. */
 function secretReaderNotes(question: Question, listed: readonly RbacSubject[]): readonly string[] {
   const get = question.requests.find(({ request }) => request.verb === 'get')
   if (get === undefined || resourceText(get.request) !== 'secrets') return []

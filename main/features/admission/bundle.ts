@@ -5,8 +5,8 @@ import type { Certificate, CertificateBundle } from '#shared/admission/model/cer
 const block = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g
 
 /**
- * Decodes a caBundle: base64 of any number of PEM blocks. Blocks that are no certificate are
- * counted and left out, as the API server does; nothing throws.
+ * Decodes a caBundle (base64-encoded PEM). Like the API server, skips blocks that are not certificates. Never
+ * throws.
  */
 export function decodeBundle(caBundle: string): CertificateBundle {
   const packed = caBundle.replaceAll(/\s+/g, '')
@@ -31,11 +31,10 @@ function decode(pem: string): Certificate | null {
   try {
     return describeCertificate(new X509Certificate(pem))
   } catch {
-    return null // garbage inside a PEM frame: counted by the caller
+    return null // The caller counts malformed blocks.
   }
 }
 
-/** What is told of a certificate. */
 export function describeCertificate(certificate: X509Certificate): Certificate {
   return {
     subject: oneLine(certificate.subject),
@@ -49,7 +48,7 @@ export function describeCertificate(certificate: X509Certificate): Certificate {
   }
 }
 
-// Node gives one attribute a line, the most general first; people look for the common name.
+// Converts Node's one-attribute-per-line name to a single line, with the common name first.
 function oneLine(name: string | undefined): string {
   const attributes = (name ?? '').split('\n').filter(each => each !== '')
   const common = attributes.filter(each => each.startsWith('CN='))
@@ -63,22 +62,22 @@ function namesOf(alternatives: string | undefined): readonly string[] {
     .map(each => each.replace(/^(?:DNS|IP Address|URI|email):/, ''))
 }
 
-/** Certificates of PEM, the server's own first; what is none is left out. */
+/** Parses the certificates in PEM text, in order, skipping other blocks. */
 export function readPem(text: string): readonly X509Certificate[] {
   return [...text.matchAll(block)].flatMap(([pem, label]) => {
     if (label !== 'CERTIFICATE') return []
     try {
       return [new X509Certificate(pem)]
     } catch {
-      return [] // as in a bundle
+      return [] // Skip malformed certificates.
     }
   })
 }
 
-/** How many bundles are kept decoded; a cluster rarely has more webhooks. */
+/** Clusters rarely have more webhooks than this. */
 const kept = 1000
 
-/** Decodes each bundle once: configurations change far more often than their bundles. */
+/** Returns a memoized `decodeBundle`. Configurations change far more often than their bundles. */
 export function bundleDecoder(): (caBundle: string) => CertificateBundle {
   const decoded = new LRUCache<string, CertificateBundle>({
     max: kept,

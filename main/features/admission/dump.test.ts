@@ -31,7 +31,7 @@ const info = (kind: string, group = ''): ResourceInfo => ({
   subresources: [],
 })
 
-/** A dump of these objects: of kinds without any, the list is refused. */
+/** Fake snapshot sources. Kinds without any objects are unreadable. */
 function dumpOf(...objects: readonly KubeObject[]): Sources {
   const listed = (kind: string, { namespace = '', fieldSelector = '' }: Omit<Wanted, 'info'>): Known => {
     const all = objects.filter(each => each.kind === kind)

@@ -4,8 +4,8 @@ import { type AppErrorBody, notInDump } from '#shared/errors/index.ts'
 import { itemsOf, type Known, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 
 /**
- * What a dump tells: that something is in it. That something is not there it tells only of a list
- * that a server gave; manifests, and namespaces that were not dumped, may be part of anything.
+ * Marks snapshot lists that may be incomplete. An object's absence is conclusive only in a list exported from
+ * an API server, not in manifests or in namespaces that were not exported.
  */
 export function sourcesOfDump(sources: Sources, isComplete = false): Sources {
   if (isComplete) return sourcesOfCompleteDump(sources)
@@ -47,7 +47,7 @@ function sourcesOfCompleteDump(sources: Sources): Sources {
       case '/ServiceAccount':
         return name === 'default' ? { ...known, items: [defaultServiceAccount(namespace)] } : known
       case 'discovery.k8s.io/EndpointSlice': {
-        // Manifests never include the endpoints of their Services, so those Services are not known to be down.
+        // Manifests never include EndpointSlices, so their absence does not mean that a Service is down.
         const services = sources.readKind('', 'Service', { namespace })
         if (services.state === 'loading') return services
         return itemsOf(services).every(isFromServer) ? known : { state: 'notServed' }
@@ -87,7 +87,9 @@ function withoutSelectors({ info, namespace = '' }: Wanted): Wanted {
   return { info, namespace, form: 'metadata' }
 }
 
-/** Namespaces that are only named have no labels to tell of; and every cluster has kube-system. */
+/**
+ * Drops inferred namespaces, whose labels are unknown. A list without kube-system is treated as incomplete.
+ */
 function wholeNamespaces(known: Known): Known {
   if (known.state !== 'known') return known
   if (known.partial !== undefined) return { state: 'unreadable', error: known.partial }
@@ -97,12 +99,12 @@ function wholeNamespaces(known: Known): Known {
   return { ...known, items }
 }
 
-/** What a server listed, and no manifests that lie beside it. */
+/** Whether the items were all exported from an API server, with no manifests mixed in. */
 function isList(items: readonly KubeObject[]): boolean {
   return items.length > 0 && items.every(isFromServer)
 }
 
-/** Only a server says when an object was created. */
+/** Only the API server sets creationTimestamp. */
 function isFromServer({ metadata }: KubeObject): boolean {
   return typeof metadata.creationTimestamp === 'string' && metadata.creationTimestamp !== ''
 }

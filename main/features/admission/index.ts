@@ -1,7 +1,6 @@
 /**
- * The admission views, live: policies with their bindings, parameters and reach, and webhooks in
- * calling order with certificates and endpoints. Everything they show is watched; a kind that may
- * not be read or is not served is named and never counts as empty.
+ * Live admission views: policies with their bindings and parameters, and webhooks with their certificates and
+ * endpoints. Unreadable or unserved kinds are reported, never treated as empty.
  */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
@@ -56,7 +55,7 @@ export interface AdmissionSetup extends SnapshotChecks {
   readonly clock: Clock
   readonly traces: Traces
   readonly releaseReader: (context: ContextId) => RevisionReader
-  /** A TCP connection to a pod, for the certificates of servers that somebody agreed to ask. */
+  /** Opens a TCP connection to a Pod. Used to probe serving certificates after the user opts in. */
   readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>
 }
@@ -82,7 +81,7 @@ export function createAdmission({
   const decode = bundleDecoder()
   const mayReadSecrets = new WeakSet<ApiClient>()
   const mayAskServers = new WeakSet<ApiClient>()
-  // One for all contexts: it ends itself when nothing is asked of it.
+  // Shared by all contexts. The worker exits when idle.
   const thread = new AdmissionWorker()
   const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
     liveView({

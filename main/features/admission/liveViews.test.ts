@@ -7,7 +7,7 @@ import type { Discovery, PolicyInventory, SourcePhase, WebhookInventory } from '
 import { apiVersionOf, type KubeObject, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
 import { createAdmission, createTraces } from './index.ts'
 
-/** Watches over objects held in memory; counts what is open. */
+/** In-memory fake that tracks open watches. */
 class MemoryWatches implements Pick<Watches, 'objects'> {
   readonly open = new Map<ObjectWatch, { target: WatchTarget; changed: () => void }>()
   readonly store = new Map<string, KubeObject[]>()
@@ -275,7 +275,7 @@ describe('the webhook view', () => {
     expect(notified).toBe(1)
     clock.advance(60_000)
     clock.advance(50)
-    expect(notified).toBe(1) // nothing ran out
+    expect(notified).toBe(1) // Nothing expired.
     expect(clock.timers.size).toBe(1)
   })
 

@@ -6,20 +6,20 @@ import { named } from '#shared/policy/audit/auditor.ts'
 import type { OwnerOf } from '#shared/policy/audit/owners.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 
-/** The API groups of the kinds that count under their controller. */
+/** Kinds whose results are attributed to their controller, mapped to their API group. */
 const ownedKinds = new Map(Object.entries({ Pod: '', ReplicaSet: 'apps', Job: 'batch' }))
 const loadTimeoutMs = 10_000
 
 const isOwnedKind = ({ apiVersion, kind }: AuditedObject): boolean =>
   ownedKinds.has(kind) && (apiVersion === '' || parseApiVersion(apiVersion).group === ownedKinds.get(kind))
 
-/** The fact is a string, so that a status update is not a change. */
+/** Stores the owner as a string, so that unrelated updates compare equal. */
 const stores = factStores('metadata', ({ object }) => {
   const owner = object && mainOwner(object)
   return owner?.isController ? `${owner.kind.group}/${owner.kind.kind}/${owner.name}` : null
 })
 
-/** A result keeps its owner after its Pod is deleted. */
+/** Remembers owners so that results stay attributed after a Pod is deleted. */
 const lastOwners = new WeakMap<AuditedObject, AuditedObject>()
 
 type OwnerSetup = Omit<FollowSetup, 'changed'> & Readonly<{ clock: Clock; changed?: () => void }>

@@ -10,7 +10,7 @@ import type { Known } from '#shared/kube/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 
-/** The policy view of what the sources hold now; asks for exactly the parameters that bindings name. */
+/** Builds the policy inventory. Reads only the parameter objects that bindings reference. */
 export function readPolicies(sources: Sources): PolicyInventory {
   return policyInventory(policySnapshot(sources))
 }
@@ -31,7 +31,7 @@ export function policySnapshot(sources: Sources): PolicySnapshot {
   }
 }
 
-// Metadata is enough to tell whether a parameter is there, and keeps Secrets' values out.
+// Metadata is enough to check that a parameter exists, and avoids reading Secret values.
 function readParameters(sources: Sources, lookup: ParamLookup): Known {
   return sources.read({
     info: lookup.resource,

@@ -4,7 +4,7 @@ import { sourcesOfDump } from './dump.ts'
 
 export interface SnapshotChecks {
   readonly isDump: (context: ContextId) => boolean
-  /** Marks what a snapshot may lack. The sources of a cluster are returned unchanged. */
+  /** Flags data that may be missing from a snapshot. Returns a live cluster's sources unchanged. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
 }
 

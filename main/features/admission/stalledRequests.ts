@@ -9,7 +9,10 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { Traces } from './trace/handlers.ts'
 
 const noTrace: StalledTrace = { denial: '', matches: [] }
-/** The ServiceAccounts in kube-system that remove finalizers. The garbage collector stands in for the others. */
+/**
+ * Maps finalizers to the kube-system ServiceAccount that removes them. Others default to the garbage
+ * collector.
+ */
 const controllers: ReadonlyMap<string, string> = new Map([
   ['batch.kubernetes.io/job-tracking', 'job-controller'],
   ['kubernetes.io/pvc-protection', 'pvc-protection-controller'],

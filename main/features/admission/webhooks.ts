@@ -9,7 +9,7 @@ import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 
 const group = 'admissionregistration.k8s.io'
 
-/** The webhook view of what the sources hold now; asks for Services and slices where calls go. */
+/** Builds the webhook inventory. Reads Services and EndpointSlices only in the webhooks' namespaces. */
 export function readWebhooks(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
@@ -52,7 +52,7 @@ function callSources(
   }
 }
 
-// An empty namespace would mean all of them; a webhook without one names no Service at all.
+// Returns no items for an empty namespace, which `readKind` would treat as all namespaces.
 function readIn(sources: Sources, kindGroup: string, kind: string, namespace: string) {
   if (namespace === '') return { state: 'known', items: [], staleSince: null } as const
   return sources.readKind(kindGroup, kind, { namespace })

@@ -12,13 +12,13 @@ type Asked = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
 
 export interface DriftParts {
   readonly writes: Pick<Writes, 'planFiles'>
-  /** In place of `~`. */
+  /** Used to expand `~`. */
   readonly home: string
 }
 
 const mostFields = 20
 
-/** Says what applying a folder of manifests would change, by one plan of all of them. */
+/** Computes what applying a folder of manifests would change, using one plan for all of them. */
 export class DriftRun {
   readonly id = randomUUID()
   readonly #parts: DriftParts
@@ -41,7 +41,7 @@ export class DriftRun {
     this.#notify = notify
   }
 
-  /** Rejects with what is no expected failure; those stand in the state. */
+  /** Records failures in the state. Rejects only for unexpected errors. */
   async start(): Promise<void> {
     const { path, context, namespace } = this.#asked
     const { signal } = this.#ended
@@ -49,7 +49,7 @@ export class DriftRun {
       const root = atHome(path, this.#parts.home)
       const files = await readManifests([root], { signal })
       this.#set({ phase: 'asking', files: files.length })
-      // What apply would make of it: whoever else owns a field says nothing of whether it differs.
+      // Force conflicts, because field ownership is irrelevant to whether a value differs.
       const method = { type: 'apply', manager: 'gatehouse', force: true } as const
       const planned = await this.#parts.writes.planFiles(
         files.map(each => ({ ...each, file: relative(root, each.file) || basename(root) })),
@@ -119,7 +119,7 @@ export class DriftRun {
     return { rows, counts }
   }
 
-  /** Values of Secrets are masked by now, and differ by their fingerprints. */
+  /** Secret values are already masked, so they are compared by fingerprint. */
   #verdict(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
     const { live, result, problem, warnings } = step
     if (problem !== undefined) return { state: 'refused', message: problem.message }

@@ -6,7 +6,7 @@ import type { DriftRun } from './drift.ts'
 
 type Format = 'csv' | 'json' | 'patch'
 
-/** All rows of a comparison as a file: a line a document, everything, or the differences as kubectl diff prints them. */
+/** Exports a drift comparison as CSV, JSON or a patch in the format of `kubectl diff`. */
 export function driftFile(run: DriftRun, format: Format): { readonly name: string; readonly text: string } {
   const { rows, counts } = run.state
   const name = `drift.${format}`
@@ -32,7 +32,7 @@ function csvCells({ file, line, kind, ref, state, changes, fields, message }: Dr
   return [file, line, kind, ref?.namespace ?? '', ref?.name ?? '', state, changes, fields.join(' '), message]
 }
 
-/** What has no two sides stands as a comment: a patch that is empty says that nothing differs. */
+/** A row that cannot be diffed becomes a comment, since an empty patch would imply no differences. */
 function patchOf(run: DriftRun, row: DriftRow): string {
   const { index, title, file, state, message } = row
   const { live, result } = run.objects(index)

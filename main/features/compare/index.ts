@@ -1,6 +1,6 @@
 /**
- * What two places have differently: all objects of a kind in two contexts, and
- * a folder of manifests against a cluster (drift), told by the server's own dry run. Nothing is written.
+ * Read-only comparisons: all objects of a kind across two contexts, and a folder of manifests against a
+ * cluster (drift) using a server-side dry run.
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
@@ -19,9 +19,9 @@ export interface CompareSources {
   readonly contexts: OpenContexts
   readonly writes: Pick<Writes, 'planFiles'>
   readonly maskSecret: (object: KubeObject) => KubeObject
-  /** In place of `~`. */
+  /** Used to expand `~`. */
   readonly home: string
-  /** Told of what no `AppError` explains. */
+  /** Called with errors that are not an `AppError`. */
   readonly onBug: (error: unknown) => void
 }
 
@@ -49,7 +49,7 @@ export function createCompare({
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
     'compare.maskSecret': async ({ secret }) => {
-      // Servers keep what is given as `stringData` in `data`.
+      // The API server merges `stringData` into `data`.
       const { data, stringData, ...masked } = maskSecret(secret as KubeObject)
       return (data ?? stringData) === undefined
         ? masked

@@ -8,17 +8,17 @@ import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.
 type Asked = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
 
 const pageSize = 100
-/** Objects of one side; more would take memory that other views need. */
+/** Limit for each side, to bound memory use. */
 const mostObjects = 20_000
-/** Of both sides together, as JSON without managedFields. */
+/** Limit for both sides together, measured as JSON without managedFields. */
 const mostBytes = 128_000_000
 const mostRows = 5000
-/** Differences that a row names. */
+/** Maximum number of differing fields listed in a row. */
 const mostFields = 5
-/** Milliseconds of work before others get their turn. */
+/** How long to compare before yielding to the event loop. */
 const slice = 10
 
-/** Reads all objects of a kind in two contexts and tells how they differ. */
+/** Compares all objects of a kind across two contexts. */
 export class KindRun {
   readonly #contexts: OpenContexts
   readonly #asked: Asked
@@ -39,7 +39,7 @@ export class KindRun {
     this.#notify = notify
   }
 
-  /** Rejects with what is no expected failure; those stand in the state. */
+  /** Records failures in the state. Rejects only for unexpected errors. */
   async start(): Promise<void> {
     try {
       const [before, after, shape] = await Promise.all([
@@ -115,7 +115,7 @@ export class KindRun {
     } while (next !== '')
   }
 
-  /** Without a schema lists pair by the names of their items. */
+  /** Without a schema, list items are matched by name. */
   async #shape(): Promise<Shape> {
     const api = this.#contexts.get(this.#asked.after)
     const info = api.find(this.#asked.resource)

@@ -1,4 +1,4 @@
-/** Names that a controller made up, numbers, addresses, durations and what stands in quotes. */
+/** UUIDs, digests, quoted strings, generated name suffixes, durations, addresses and numbers. */
 const varying: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/gi, '#'],
   [/sha256:[0-9a-f]{12,}/gi, '#'],
@@ -9,7 +9,7 @@ const varying: readonly (readonly [RegExp, string])[] = [
   [/\d+(?:\.\d+)*/g, '#'],
 ]
 
-/** A message without what differs from one time to the next: messages of one family have the same. */
+/** Replaces the variable parts of a message, so that similar messages compare equal. */
 export function familyOf(message: string): string {
   return varying.reduce((text, [pattern, instead]) => text.replace(pattern, instead), message)
 }

@@ -2,17 +2,16 @@ import { FollowedKind, type FollowSetup } from '#main/cluster/live/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type EventFact, eventFacts } from './record.ts'
 
-/** Which events. */
 interface Scope {
-  /** Empty: all namespaces. */
+  /** Empty for all namespaces. */
   readonly namespace: string
-  /** Of what they are about; empty: anything. */
+  /** UID of the involved object, or empty for all objects. */
   readonly uid: string
 }
 
 /**
- * Events from both APIs. A cluster serves the same objects under both, so that `v1` alone is followed;
- * where it cannot be had, or has none as in some dumps, `events.k8s.io` is.
+ * Watches core `v1` events, and falls back to `events.k8s.io` if they are unavailable, as in some snapshots.
+ * A cluster serves the same objects through both APIs.
  */
 export class FollowedEvents {
   readonly #setup: FollowSetup
@@ -55,7 +54,7 @@ export class FollowedEvents {
     return [...core, ...this.#other.facts.filter(({ id }) => !known.has(id))]
   }
 
-  /** Events that are not kept because there are too many. */
+  /** The number of events dropped because of the size limit. */
   get omitted(): number {
     return this.#core.stores.reduce((sum, store) => sum + store.omitted, 0)
   }
@@ -76,7 +75,7 @@ export class FollowedEvents {
     })
   }
 
-  // Called while the first one is being made, too.
+  // Can be called from the constructor, before `#core` is assigned.
   #lookFurther(): void {
     const core = (this.#core as FollowedKind<EventFact> | undefined)?.source()
     const isMissing = core?.state === 'unreadable' || core?.state === 'notServed'

@@ -21,7 +21,7 @@ interface Group {
   first: number
 }
 
-/** Families of messages, made once for each fact. */
+/** Caches the group key of each event. */
 const families = new WeakMap<EventFact, string>()
 
 function groupKey(fact: EventFact): string {
@@ -33,7 +33,7 @@ function groupKey(fact: EventFact): string {
   return key
 }
 
-/** Events of one reason about one object whose messages are alike, in one group each. */
+/** Groups events by object, reason and normalized message. */
 export function grouped(facts: readonly EventFact[]): readonly Group[] {
   const groups = new Map<string, Group>()
   for (const fact of facts) {
@@ -51,7 +51,7 @@ export function grouped(facts: readonly EventFact[]): readonly Group[] {
   return [...groups.values()]
 }
 
-/** Which groups a person sees of all, the newest first, and by what they may be told apart. */
+/** Filters the groups, sorts them newest first, and computes facet counts. */
 export function shownGroups(
   groups: readonly Group[],
   filter: EventFilter,

@@ -1,7 +1,4 @@
-/**
- * Events of a context, live: those alike in groups that a filter narrows, and those of one object one by
- * one for its timeline. Both APIs of events are read.
- */
+/** Live events for a context: a grouped, filterable list, and a timeline for a single object. */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { ComputedState } from '#main/cluster/live/index.ts'
@@ -20,7 +17,7 @@ import { FollowedEvents } from './followed.ts'
 import { grouped, shownGroups } from './groups.ts'
 import type { EventFact } from './record.ts'
 
-/** Two looks a second are what a person can follow; many events are gathered for longer. Milliseconds. */
+/** About two updates per second, to keep the list readable. */
 const gatherFor = 600
 const mostOfObject = 500
 
@@ -46,7 +43,7 @@ interface Open {
   readonly notify: () => void
 }
 
-/** Follows events for as long as the state is open. */
+/** Watches events until the returned state is closed. */
 function followed<Value>(
   { api, watches, clock, notify }: Open,
   scope: { readonly namespace: string; readonly uid: string },

@@ -4,24 +4,22 @@ import type { EventRecord } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
-/** What is kept of an event. */
+/** The event fields that are kept in memory. */
 export interface EventFact extends EventRecord {
-  /** Of what it is about. */
+  /** This and the following fields identify the involved object. */
   readonly kind: string
   readonly apiVersion: string
   readonly namespace: string
   readonly name: string
 }
 
-/** A text that is kept: no longer than a person reads. */
 const longest = 600
-/** Kept at once, for clusters in distress. */
+/** Bounds memory use during event storms. */
 const mostEvents = 30_000
 
 /**
- * Reads the fields of both APIs, of which each event has some: `v1` counts in `count` or `series`,
- * `events.k8s.io` keeps the former fields as `deprecated…`. Source: kubernetes, pkg/apis/core/v1 and
- * pkg/apis/events/v1, conversion.go.
+ * Normalizes an event from either API. `v1` has `count` or `series`; `events.k8s.io` prefixes the old fields
+ * with `deprecated`. Source: kubernetes, pkg/apis/core/v1 and pkg/apis/events/v1, conversion.go.
  */
 function readEvent({ object, namespace, name, uid, created }: Received): EventFact {
   const about = at(object, 'involvedObject') ?? at(object, 'regarding')

@@ -7,14 +7,13 @@ import { answersSecrets, type Mask, maskedValue } from './masking.ts'
 import { isBinaryForm } from './operations.ts'
 import { type BuiltRequest, queryText } from './request.ts'
 
-/** Bytes of an answer that are read; a page that shows more shows nothing. */
+/** Larger responses are truncated, since the UI could not display them. */
 const mostBytes = 8_000_000
-/** Bytes of a binary answer that are written out. */
 const mostDumped = 4096
 
 /**
- * Makes a call that changes nothing, and reads its answer as far as it can be shown.
- * @throws AppError where nothing was answered, and for what the guard of the session refuses
+ * Sends a request that makes no changes, and reads the response up to the size limit.
+ * @throws AppError if there is no response, or the session's guard rejects the request
  */
 export async function callOf(
   session: ClusterSession,
@@ -35,7 +34,7 @@ export async function callOf(
       ...shownOf(request, response.headers['content-type'] ?? '', bytes, isCut, options),
     }
   } catch (error) {
-    // An answer too, if not the one that was hoped for.
+    // HTTP errors are displayed like any other response.
     if (!isAppError(error) || error.body.status === undefined) throw error
     const millis = performance.now() - began
     const { status, warnings = [], auditId = '' } = error.body
@@ -46,7 +45,6 @@ export async function callOf(
   }
 }
 
-/** A request as the session takes it. */
 export function sentOf(request: BuiltRequest, signal: AbortSignal) {
   const { operation, path, query, accept, body, contentType } = request
   const isDryDelete = operation.method === 'DELETE'
@@ -56,7 +54,7 @@ export function sentOf(request: BuiltRequest, signal: AbortSignal) {
     query: Object.fromEntries(query),
     accept,
     ...(body === null ? {} : { body, contentType }),
-    // In the one form in which the session knows it for a dry run.
+    // The session recognizes a dry-run DELETE only by this exact body format.
     ...(isDryDelete
       ? { body: dryRunDeletion(fieldsOf(tryParseExact(String(body)))), contentType: 'application/json' }
       : {}),

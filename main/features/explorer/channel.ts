@@ -8,7 +8,7 @@ import type { BuiltRequest } from './request.ts'
 type Message = ChannelFrame['messages'][number]
 
 const mostWaiting = 1000
-/** Bytes of a message that are shown. */
+/** Longer messages are truncated for display. */
 const mostShown = 64_000
 
 /** Source: kubernetes, k8s.io/apimachinery/pkg/util/remotecommand/constants.go. */
@@ -21,7 +21,7 @@ export interface ChannelOptions {
   readonly onBug: (error: unknown) => void
 }
 
-/** A WebSocket to a pod while somebody looks: its messages as they come, by channel. */
+/** Streams the messages of a WebSocket connection to a Pod, labeled by channel. */
 export class OpenChannel implements OpenState<{ readonly input: string }, ChannelFrame> {
   readonly #request: BuiltRequest
   readonly #options: ChannelOptions
@@ -61,7 +61,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
   update({ input }: { readonly input: string }): void {
     if (input === '' || this.#socket === null) return
     const bytes = Buffer.concat([Buffer.of(0), Buffer.from(input)])
-    // A connection that is over says so by its end.
+    // Send errors are reported when the socket closes.
     this.#socket.send(bytes).catch(() => undefined)
   }
 
@@ -117,7 +117,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
     this.#changed()
   }
 
-  /** Of a port there are two channels, of its data and of its errors. */
+  /** Each forwarded port has a data channel and an error channel. */
   #nameOf(channel: number): string {
     if (!this.#isForward) return remoteChannels[channel] ?? `channel ${channel}`
     const ports = this.#request.query.filter(([name]) => name === 'ports').map(([, value]) => value)

@@ -2,17 +2,15 @@ import { decodeUrlPart } from '#shared/text/index.ts'
 import { answersSecrets } from './masking.ts'
 import { type BuiltRequest, queryText } from './request.ts'
 
-/** Bodies longer than this are named as a file: nobody reads a command line of megabytes. */
+/** Longer bodies are referenced as a file instead of being inlined. */
 const longestBody = 20_000
 
-/** One word of a POSIX shell, whatever it holds. Source: POSIX, 2.2.2 Single-Quotes. */
+/** Quotes an argument for a POSIX shell. Source: POSIX, 2.2.2 Single-Quotes. */
 export function quoted(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }
 
-/**
- * The request for curl. Nothing in it is secret: `$SERVER`, `$TOKEN` and `$CA_FILE` are for whoever runs it.
- */
+/** Formats the request as a curl command. Uses `$SERVER`, `$TOKEN` and `$CA_FILE` instead of real values. */
 export function curlOf(request: BuiltRequest): string {
   const { operation, route, body, contentType, accept } = request
   const isChannel = route === 'channel'
@@ -41,7 +39,7 @@ const upgrade = [
 
 function dataOf(request: BuiltRequest): { readonly option: string; readonly after: string } {
   const { body, operation } = request
-  // Commands are pasted into chats, and shells remember them.
+  // Never inline secrets, because commands end up in chats and shell history.
   const isSecret =
     (answersSecrets(request) && operation.method !== 'DELETE') || operation.resource === 'tokenreviews'
   if (body === null) return { option: '', after: '' }
@@ -55,7 +53,7 @@ function dataOf(request: BuiltRequest): { readonly option: string; readonly afte
   }
 }
 
-/** The same with kubectl, by its verb where that says the same; empty where it cannot be said. */
+/** Formats the equivalent kubectl command, preferring a verb over `--raw`. Returns '' if there is none. */
 export function kubectlOf(request: BuiltRequest, contextName: string): string {
   const words = byVerb(request) ?? raw(request)
   if (words === null) return ''
@@ -63,10 +61,10 @@ export function kubectlOf(request: BuiltRequest, contextName: string): string {
   return ['kubectl', ...context, ...words].map(quoted).join(' ')
 }
 
-/** What kubectl sends to a path as it stands. PATCH is not among it. */
+/** Arguments for `--raw`, which does not support PATCH. */
 function raw(request: BuiltRequest): readonly string[] | null {
   const path = `${request.path}${queryText(request.query)}`
-  // It names no content type, which servers take for JSON.
+  // `--raw` sends no content type, so the server assumes JSON.
   if (request.body !== null && request.contentType !== 'application/json') return null
   switch (request.operation.method) {
     case 'GET':
@@ -76,7 +74,7 @@ function raw(request: BuiltRequest): readonly string[] | null {
     case 'PUT':
       return ['replace', '--raw', path, '-f', 'body.yaml']
     case 'DELETE':
-      // Whatever a file held would count in place of the query, its dry run included.
+      // A body would override the query parameters, including dryRun.
       return isAllInQuery(request) ? ['delete', '--raw', path] : null
     default:
       return null
@@ -85,7 +83,7 @@ function raw(request: BuiltRequest): readonly string[] | null {
 
 type Option = (value: string) => readonly string[] | null
 
-/** Query parameters that a verb of kubectl has an option for; `null`: not with this value. */
+/** Maps query parameters to flags for each kubectl verb. `null` means that the value has no equivalent. */
 const options: Readonly<Record<string, Readonly<Record<string, Option>>>> = {
   list: {
     labelSelector: value => ['-l', value],
@@ -184,7 +182,7 @@ function byVerb(request: BuiltRequest): readonly string[] | null {
   }
 }
 
-/** Whether the body of a deletion only repeats its query. */
+/** Whether a DELETE body only repeats the query parameters. */
 function isAllInQuery({ body, query, problems }: BuiltRequest): boolean {
   if (problems.some(({ parameter }) => parameter === 'body')) return false
   return Object.keys(JSON.parse(String(body)) ?? {}).every(name => query.some(([each]) => each === name))
@@ -210,7 +208,6 @@ interface Place {
   readonly name: string
 }
 
-/** Namespace and name of a path of the API. */
 function placeOf(path: string): Place {
   const segments = path
     .split('/')

@@ -10,7 +10,6 @@ const patchTypes = [
   'application/json-patch+json',
 ]
 
-/** By verb of discovery: the method, and whether it is of a collection or of one object. */
 const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollection: boolean])[] = [
   ['list', 'GET', 'list', true],
   ['create', 'POST', 'create', true],
@@ -24,7 +23,7 @@ const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollectio
 const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
 const proxied: readonly ApiMethod[] = ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE']
 
-/** The operations of a kind as far as discovery tells them, with the parameters of the API reference. */
+/** Derives a kind's operations from discovery, with the standard parameters from the API reference. */
 export function discoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
   const root = rootOf(info)
   const spaced = info.namespaced
@@ -89,7 +88,7 @@ function operation(
   }
 }
 
-/** Paths that servers answer and that no document of theirs names. */
+/** Well-known non-resource paths that OpenAPI documents may omit. */
 const plainPaths: Readonly<Record<string, string>> = {
   '/': 'Lists the paths that the API server serves.',
   '/api': 'Lists the versions of the core API group.',
@@ -109,7 +108,10 @@ const plainPaths: Readonly<Record<string, string>> = {
 
 const checks = /^\/(?:healthz|livez|readyz)(?:\/|$)/
 
-/** Reads that are of no resource. @param listed what the server itself lists at `/` */
+/**
+ * GET operations for non-resource paths.
+ * @param listed the paths that the server lists at `/`
+ */
 export function plainOperations(listed: readonly string[]): readonly ApiOperation[] {
   const paths = new Set([...Object.keys(plainPaths), ...listed.filter(path => /^\/[\w./-]*$/.test(path))])
   return [...paths].map(path => ({
@@ -127,7 +129,7 @@ export function plainOperations(listed: readonly string[]): readonly ApiOperatio
   }))
 }
 
-/** Pages for people: their JSON is asked for by a name of its own. */
+/** These endpoints serve plain text. Their JSON form, if any, needs a specific media type. */
 function isText(path: string): boolean {
   return /^\/(?:statusz|flagz|metrics|healthz|livez|readyz|logs|debug)(?:\/|$)/.test(path)
 }

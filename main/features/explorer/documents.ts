@@ -7,17 +7,17 @@ import { fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 import { discoveredOperations, plainOperations } from './discovered.ts'
 import { operationsOf } from './operations.ts'
 
-/** Documents read at once: each is megabytes, and the server makes them on demand. */
+/** Each document is several MB, and the server generates them on demand. */
 const atOnce = 3
 
 type Failure = ApiCatalog['failures'][number]
 
-/** The operations of one server: from discovery at once, and exactly once its documents are read. */
+/** A server's operation catalog. Built from discovery first, then refined as the OpenAPI documents load. */
 export class ApiDocuments {
   readonly #api: ApiClient
   readonly #ended = new AbortController()
   readonly #catalog = new Observable<ApiCatalog>({ operations: [], failures: [], pending: 1 })
-  /** By name of the document, e.g. `apis/apps/v1`, with the address that holds its hash. */
+  /** Keyed by document name, such as `apis/apps/v1`. The URL includes the document's hash. */
   readonly #read = new Map<string, { readonly url: string; readonly operations: readonly ApiOperation[] }>()
   readonly #unsubscribe: () => void
   #failures: readonly Failure[] = []
@@ -39,7 +39,7 @@ export class ApiDocuments {
 
   /** @throws AppError `gone` */
   async operation(id: string): Promise<ApiOperation> {
-    // A link can ask for an operation before the first discovery has finished.
+    // A deep link can request an operation before the first discovery has finished.
     if (this.#api.discovery.get().readAt === 0) await this.#api.refreshDiscovery()
     if (!this.#operations.has(id) || this.#pending > 0) await this.#isReading
     const found = this.#operations.get(id)
@@ -83,7 +83,7 @@ export class ApiDocuments {
     }
     const [index, listed] = await Promise.all([
       this.#json('/openapi/v3').catch(error => failed('openapi/v3', error)),
-      // Which paths there are is told to few: what is known of all servers stands in for it.
+      // Most users cannot read `/`, so fall back to the well-known paths.
       this.#json('/').catch(() => undefined),
     ])
     this.#listed = listOf(fieldsOf(listed).paths).filter(path => typeof path === 'string')
@@ -112,7 +112,7 @@ export class ApiDocuments {
 
   async #readDocument(name: string, url: string): Promise<void> {
     const document = await this.#json(url)
-    // Megabytes each: others have their turn between parsing and reading.
+    // Yield between parsing and processing, since each document is several MB.
     await nextTurn()
     this.#read.set(name, { url, operations: operationsOf(document) })
   }
@@ -130,7 +130,7 @@ export class ApiDocuments {
     return response.json()
   }
 
-  /** What documents declare counts before what discovery tells. */
+  /** OpenAPI operations take precedence over those derived from discovery. */
   #join(): void {
     if (this.#ended.signal.aborted) return
     const found = new Map<string, ApiOperation>()

@@ -11,11 +11,14 @@ import { childrenOf, describeNode, isRecursive, nodeAt, rootNode, type SchemaNod
 
 const mostFound = 300
 const mostDifferences = 1000
-/** Places looked at in one go; the largest built-in kind has some 3,000. */
+/** Limits one traversal. The largest built-in kind has about 3,000 nodes. */
 const mostPlaces = 60_000
 const deepest = 60
 
-/** A field with those inside of it. @throws AppError `gone` where the kind has no such field */
+/**
+ * Returns a field and its children.
+ * @throws AppError `gone` if the field does not exist
+ */
 export function placeOf(set: KindSchema, path: readonly string[]): SchemaPlace {
   const node = nodeAt(set, path)
   if (node === null) throw noField(set, path)
@@ -36,7 +39,7 @@ function noField(set: KindSchema, path: readonly string[]): AppError {
   })
 }
 
-/** Every field of a kind once, nearest first. What holds itself is told and not gone into. */
+/** Yields all fields breadth-first, without descending into recursive types. */
 export function* everyField(set: KindSchema): Generator<SchemaNode> {
   let level: readonly SchemaNode[] = [rootNode(set)]
   let seen = 0
@@ -51,7 +54,7 @@ export function* everyField(set: KindSchema): Generator<SchemaNode> {
   }
 }
 
-/** Fields whose name or documentation has every word; names come before documentation. */
+/** Returns the fields whose path or documentation contains every search term, name matches first. */
 export function searchFields(set: KindSchema, text: string): readonly SchemaField[] {
   const words = filterWords(text)
   if (words.length === 0) return []
@@ -72,19 +75,19 @@ export function searchFields(set: KindSchema, text: string): readonly SchemaFiel
   return [...byName, ...byText].slice(0, mostFound)
 }
 
-/** Names of the fields alone, as people write paths. */
+/** Joins a path with dots, omitting list and map markers. */
 export function dotted(path: readonly string[]): string {
   return path.filter(step => step !== '[]' && step !== '{}').join('.')
 }
 
-/** What a version says of a field; `set` is null where it is not served or has no schema. */
+/** Looks up a field in one API version. `schema` is null if the version is not served or has no schema. */
 export function fieldIn(version: string, set: KindSchema | null, path: readonly string[]): FieldVersion {
   const node = set === null ? null : nodeAt(set, path)
   const type = node === null || set === null ? '' : describeNode(set, node).type
   return { version, isServed: set !== null, type }
 }
 
-/** What differs from one version to another, outermost first; what is new or gone is not gone into. */
+/** Compares two versions breadth-first, without descending into added or removed fields. */
 export function differencesOf(from: KindSchema, to: KindSchema): readonly VersionDifference[] {
   const found: VersionDifference[] = []
   let level: readonly (readonly [SchemaNode, SchemaNode])[] = [[rootNode(from), rootNode(to)]]

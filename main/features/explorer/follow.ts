@@ -8,10 +8,9 @@ import { headOf, sentOf } from './answer.ts'
 import { answersSecrets, type Mask, maskedValue } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
 
-/** Entries and characters that wait for the page; older ones give way to newer. */
+/** Buffer limits. The oldest entries are dropped if the renderer falls behind. */
 const mostWaiting = 1000
 const mostWaitingText = 4_000_000
-/** Characters of one entry. */
 const longestText = 400_000
 
 export interface FollowOptions {
@@ -19,11 +18,11 @@ export interface FollowOptions {
   readonly notify: () => void
   readonly reveal: boolean
   readonly mask: Mask
-  /** A mistake of ours, for the log. */
+  /** Called with unexpected errors. */
   readonly onBug: (error: unknown) => void
 }
 
-/** A watch or a followed log while somebody looks: each frame brings what came since the last. */
+/** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */
 export class Follow implements OpenState<unknown, FollowFrame> {
   readonly #request: BuiltRequest
   readonly #options: FollowOptions
@@ -64,7 +63,7 @@ export class Follow implements OpenState<unknown, FollowFrame> {
   }
 
   update(): void {
-    // It has no parameters to change.
+    // This stream has no parameters.
   }
 
   close(): void {
@@ -128,7 +127,7 @@ export class Follow implements OpenState<unknown, FollowFrame> {
 
   #eventOf(line: string, isJson: boolean): Omit<FollowEntry, 'seq' | 'at'> {
     const event = isJson ? parsed(line) : null
-    // An event that was cut off, or is in another form, cannot be masked.
+    // A truncated or non-JSON event cannot be masked, so hide it.
     if (event === null) return textEntry(this.#isSecret ? '(hidden)' : line)
     const { reveal, mask } = this.#options
     const object = reveal ? event.object : maskedValue(event.object, mask, this.#isSecret)
@@ -154,7 +153,7 @@ function textEntry(line: string): Omit<FollowEntry, 'seq' | 'at'> {
   return { type: 'LINE', title: '', resourceVersion: '', text: line.slice(0, longestText) }
 }
 
-/** A table of an event has one row, which names its object. */
+/** In Table format, an event has a single row that contains the object's metadata. */
 function titleOf(object: Fields): string {
   const [row] = Array.isArray(object.rows) ? object.rows : []
   const own = row === undefined ? object : fieldsOf(fieldsOf(row).object)

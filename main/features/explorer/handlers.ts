@@ -24,13 +24,13 @@ export interface ExplorerSources {
   readonly onBug: (error: unknown) => void
 }
 
-/** The `explorer` domain: every operation of a server, and the schema of every kind. */
+/** IPC handlers for browsing and calling API operations, and for browsing schemas. */
 export function createExplorer(sources: ExplorerSources): {
   readonly handlers: HandlersOf<'explorer'>
   close(): void
 } {
   const documents = new Map<ContextId, { readonly api: ApiClient; readonly documents: ApiDocuments }>()
-  /** Read once for as long as a context is open: a context that was opened again is another client. */
+  /** Cached per client. Reopening a context creates a new client, which invalidates the entry. */
   const documentsOf = (context: ContextId): ApiDocuments => {
     const api = sources.contexts.get(context)
     const known = documents.get(context)
@@ -129,7 +129,7 @@ function schemaHandlers({
   }
 }
 
-/** Versions in which a kind is served, as discovery orders them. */
+/** Returns the served versions of a kind, in discovery order. */
 function versionsOf(api: ApiClient, group: string, kind: string): readonly string[] {
   const served = api.discovery.get().resources.filter(info => info.group === group && info.kind === kind)
   return [...new Set(served.map(({ version }) => version))]
@@ -149,7 +149,7 @@ async function schemaOrNull(
   }
 }
 
-/** A stream whose source comes later; until then it has nothing, and its failure is that of the stream. */
+/** Opens a stream once `request` resolves. It emits nothing until then, and throws if `request` rejects. */
 function onceReady<Request, Update, Value>(
   request: Promise<Request>,
   open: (request: Request) => OpenState<Update, Value>,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { maskedValue } from './masking.ts'
 
-/** As the engine's own mask: no value and no annotation that repeats them. */
+/** Like the real mask, removes the values and the annotations that can repeat them. */
 const maskSecret = (object: KubeObject): KubeObject => {
   const { data, stringData, metadata, ...rest } = object as KubeObject & {
     data?: object

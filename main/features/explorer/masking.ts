@@ -3,17 +3,16 @@ import type { BuiltRequest } from './request.ts'
 
 export type Mask = (object: KubeObject) => KubeObject
 
-/** Whether an operation answers Secrets, in whatever form. */
 export function answersSecrets({ operation: { group, resource } }: BuiltRequest): boolean {
   return group === '' && resource === 'secrets'
 }
 
-/** Deeper than any object of a cluster. */
+/** Deeper than any real object. */
 const deepest = 64
 
 /**
- * A value with every Secret in it masked: lists, tables and events of a watch hold objects inside.
- * @param isSecret that an object is one though it does not name its kind: items of a list do not
+ * Masks every Secret in a value, including those nested in lists, tables and watch events.
+ * @param isSecret treat objects without a `kind`, such as list items, as Secrets
  */
 export function maskedValue(value: unknown, mask: Mask, isSecret: boolean, depth = 0): unknown {
   if (depth > deepest) return '(nested too deeply to show)'
@@ -24,13 +23,13 @@ export function maskedValue(value: unknown, mask: Mask, isSecret: boolean, depth
   return Object.fromEntries(
     Object.entries(own).map(([key, item]) => [
       key,
-      // What is masked is text by now; everything else may hold further objects.
+      // These two fields are already masked. Others may contain nested objects.
       isOne && (key === 'data' || key === 'stringData') ? item : maskedValue(item, mask, isSecret, depth + 1),
     ]),
   )
 }
 
-/** A Secret by its kind; where Secrets are answered, whatever has values or the annotations of an object. */
+/** Matches Secrets by kind. In a Secret response, also matches any object with data or annotations. */
 function isMaskedHere(value: Readonly<Record<string, unknown>>, isSecret: boolean): boolean {
   if (value.kind === 'Secret' && (value.apiVersion === 'v1' || value.apiVersion === undefined)) return true
   if (!isSecret) return false

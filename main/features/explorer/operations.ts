@@ -30,7 +30,7 @@ const protobuf = 'application/vnd.kubernetes.protobuf'
 const table = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 const partial = (kind: string): string => `application/json;as=${kind};v=v1;g=meta.k8s.io`
 
-/** The operations that an OpenAPI v3 document of a server declares. Equal parameters are one object. */
+/** Parses the operations in an OpenAPI v3 document. Identical parameters share one object. */
 export function operationsOf(document: unknown): readonly ApiOperation[] {
   const { paths, components } = fieldsOf(document)
   const schemas = fieldsOf(fieldsOf(components).schemas)
@@ -76,12 +76,12 @@ function operationOf(
   }
 }
 
-/** A document that says nothing of the query is not complete: every server takes what the API reference says. */
+/** If the document declares no query parameters, add the standard ones that every server accepts. */
 function parametersOf(action: ApiAction, read: ApiOperation['parameters']): ApiOperation['parameters'] {
   return read.some(parameter => parameter.in === 'query') ? read : [...read, ...knownParameters(action)]
 }
 
-/** What a path template is about. Source of the rule: apiserver, pkg/endpoints/request/requestinfo.go. */
+/** Follows apiserver, pkg/endpoints/request/requestinfo.go. */
 export function placeOfTemplate(
   path: string,
 ): Pick<ApiOperation, 'group' | 'version' | 'resource' | 'subresource'> {
@@ -120,7 +120,7 @@ function bodyOf(
   const kind = fieldsOf(Array.isArray(kinds) && kinds.length === 1 ? kinds[0] : {})
   const named = reference.split('.').at(-1) ?? ''
   return {
-    // Options of a deletion are looked into before they are sent.
+    // DELETE bodies are JSON only, because they are inspected before sending.
     contentTypes: method === 'DELETE' ? [json] : isAny ? sentForms(answered) : patchesFirst(declaredTypes),
     isRequired: declared.required === true && method !== 'DELETE',
     group: stringOf(kind.group),
@@ -129,7 +129,7 @@ function bodyOf(
   }
 }
 
-/** What a server answers in it reads too. */
+/** A server accepts requests in the same media types that it responds with. */
 function sentForms(answered: readonly string[]): readonly string[] {
   const plain = answered.filter(type => !type.includes(';'))
   return ['application/yaml', json, ...plain.filter(type => ![json, 'application/yaml'].includes(type))]
@@ -144,7 +144,7 @@ function patchesFirst(types: readonly string[]): readonly string[] {
 function acceptsOf(action: ApiAction, subresource: string, answered: readonly string[]): readonly string[] {
   const plain = answered.filter(type => !type.includes(';stream='))
   if (action === 'connect') return ['*/*']
-  // Servers answer the text of a log to whoever takes anything, and refuse text/plain.
+  // The log endpoint rejects `Accept: text/plain`, but returns text for the wildcard type.
   if (subresource === 'log') return ['*/*']
   const first = plain.includes(json) ? [json] : []
   const forms = plain.filter(type => type !== json)
@@ -160,12 +160,11 @@ function withAny(types: readonly string[]): readonly string[] {
   return types.length === 0 ? ['*/*'] : types
 }
 
-/** Forms of a resource of which only discovery tells. */
+/** Media types for a resource that is known only from discovery. */
 export function acceptsOfResource(action: ApiAction, subresource: string): readonly string[] {
   return acceptsOf(action, subresource, [json, 'application/yaml'])
 }
 
-/** Whether a form is bytes that no editor shows. */
 export function isBinaryForm(type: string): boolean {
   return type.startsWith(protobuf) || /\bcbor\b/.test(type)
 }

@@ -4,8 +4,8 @@ import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 type Type = ApiParameter['type']
 
 /**
- * Parameters of the API reference, for resources of which a server publishes no document. Source: kubernetes
- * 1.36, apimachinery, pkg/apis/meta/v1/types.go.
+ * Standard parameters, for resources without an OpenAPI document. Source: kubernetes 1.36, apimachinery,
+ * pkg/apis/meta/v1/types.go.
  */
 const known: Readonly<Record<string, readonly [Type, string]>> = {
   pretty: ['string', 'Pretty-print the response. Defaults to true for browsers and curl.'],
@@ -79,7 +79,7 @@ export const deleting = [
   'ignoreStoreReadErrorWithClusterBreakingPotential',
 ]
 
-/** Names of query parameters by what is done, `pretty` aside, which everything takes. */
+/** `pretty` applies to all of these actions and is added separately. */
 const namesOf: Readonly<Partial<Record<ApiAction, readonly string[]>>> = {
   list: [...reading, ...following, 'watch'],
   watch: [...reading, ...following, 'watch'],
@@ -90,7 +90,6 @@ const namesOf: Readonly<Partial<Record<ApiAction, readonly string[]>>> = {
   deletecollection: [...deleting, ...reading, 'sendInitialEvents', 'shardSelector', 'timeoutSeconds'],
 }
 
-/** The query parameters of the API reference for what is done to a resource. */
 export function knownParameters(action: ApiAction): readonly ApiParameter[] {
   const names = action === 'connect' || action === 'read' ? [] : ['pretty', ...(namesOf[action] ?? [])]
   return names.map(name => {
@@ -99,7 +98,7 @@ export function knownParameters(action: ApiAction): readonly ApiParameter[] {
   })
 }
 
-/** The segments in braces of a path template. */
+/** Returns a parameter for each `{placeholder}` in a path template. */
 export function pathParameters(path: string): readonly ApiParameter[] {
   return [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) =>
     parameterOf({ name, in: 'path', type: 'string', documentation: segmentText(name), isRequired: true }),
@@ -111,7 +110,7 @@ function segmentText(name: string): string {
   return name === 'name' ? 'Name of the object.' : 'Remainder of the URL path.'
 }
 
-/** Of parameters with one name the first counts: an operation's own come before those of its path. */
+/** The first parameter with a given name wins, so operation parameters override path item parameters. */
 export function readParameters(path: string, lists: readonly unknown[]): readonly ApiParameter[] {
   const found = new Map<string, ApiParameter>()
   for (const value of lists.flatMap(listOf)) {
@@ -119,7 +118,7 @@ export function readParameters(path: string, lists: readonly unknown[]): readonl
     const place = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
     const name = stringOf(fields.name)
     if (place === null || name === '' || found.has(`${place} ${name}`)) continue
-    // Proxies declare `path` twice; it is filled in once.
+    // Proxy operations declare `path` in both the path and the query. Keep only one.
     if ((place === 'path') !== path.includes(`{${name}}`)) continue
     found.set(`${place} ${name}`, declared(fields, name, place))
   }
@@ -147,13 +146,12 @@ function parameterOf(
   return {
     isRequired: false,
     ...given,
-    // An exec takes its command word by word, though its document says one string.
+    // exec takes one `command` parameter per argument, although OpenAPI declares a single string.
     isRepeated: name === 'command' || name === 'ports',
     choices: type === 'boolean' ? ['true', 'false'] : given.in === 'query' ? (choices[name] ?? []) : [],
   }
 }
 
-/** Whether an operation of this method takes a body. */
 export function takesBody(method: ApiMethod): boolean {
   return method === 'POST' || method === 'PUT' || method === 'PATCH' || method === 'DELETE'
 }

@@ -6,7 +6,7 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { type BuiltRequest, queryText } from './request.ts'
 
-/** A call that could change something as one step of a plan. */
+/** Wraps a mutating request in a single-step write plan. */
 export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
   const { operation, path, query, body, contentType } = request
   const title = `${operation.method} ${path}`
@@ -42,7 +42,7 @@ export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
   }
 }
 
-/** What was asked for, as an object: the server reads YAML as well as JSON. */
+/** Parses a YAML body into the object that the user intends to write. */
 function intentOf(body: string | Uint8Array, contentType: string): { readonly intent?: unknown } {
   if (typeof body !== 'string' || !contentType.includes('yaml')) return {}
   const [document] = parseManifest(body).documents
@@ -55,7 +55,7 @@ function takesDryRunOf({ operation }: BuiltRequest): boolean {
   return takesDryRun(method as PlannedRequest['method'], { group, resource, subresource })
 }
 
-/** The object that a request is of: by its path where that names one. */
+/** Identifies the target object from the request path. `ref` is null if there is no single target. */
 function targetOf(
   { operation, path }: BuiltRequest,
   api: ApiClient,
@@ -64,7 +64,7 @@ function targetOf(
   const info = resource === '' ? null : api.find({ group, version, resource })
   const values = placeholders(operation.path, path)
   const name = values.get('name') ?? ''
-  // What is created may be named by the server, and what is reached through it is not changed itself.
+  // A POST may create an object with a generated name, and a connect does not modify its target.
   const isOfOne =
     info !== null && name !== '' && operation.action !== 'connect' && operation.method !== 'POST'
   const ref = isOfOne

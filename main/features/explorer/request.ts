@@ -5,14 +5,14 @@ import { parseManifest } from '#shared/manifest/parse.ts'
 import { isBinaryForm } from './operations.ts'
 import { deleting } from './parameters.ts'
 
-/** What a call says, as the session sends it. */
+/** An operation with its parameters filled in, ready to send. */
 export interface BuiltRequest {
   readonly operation: ApiOperation
-  /** Each segment encoded once. */
+  /** Already percent-encoded. */
   readonly path: string
   readonly query: readonly (readonly [name: string, value: string])[]
   readonly accept: string
-  /** Empty where there is no body. */
+  /** Empty if there is no body. */
   readonly contentType: string
   readonly body: string | Uint8Array | null
   readonly route: CallRoute
@@ -24,7 +24,7 @@ type Values = Pick<ApiCall, 'values' | 'accept' | 'contentType' | 'body'>
 const truth = /^(?:true|t|1)$/i
 const channels = new Set(['attach', 'exec', 'portforward'])
 
-/** Reviews ask and change nothing, though they are sent as something to create. */
+/** Reviews are sent as create requests, but change nothing. */
 const reviews = new Set([
   'localsubjectaccessreviews',
   'selfsubjectaccessreviews',
@@ -33,7 +33,7 @@ const reviews = new Set([
   'subjectaccessreviews',
 ])
 
-/** Joins an operation and what was filled in. What is missing or wrong stands in `problems`. */
+/** Builds a request from an operation and the user's input. Validation errors are returned in `problems`. */
 export function buildRequest(operation: ApiOperation, call: Values): BuiltRequest {
   const problems: { parameter: string; message: string }[] = []
   const given = (name: string): string[] =>
@@ -58,7 +58,7 @@ export function buildRequest(operation: ApiOperation, call: Values): BuiltReques
     if (parameter.isRequired && values.length === 0)
       problems.push({ parameter: parameter.name, message: `${parameter.name} is required.` })
   }
-  // Servers answer `proxy` with a way to `proxy/`: the root of what stands behind.
+  // The server redirects `proxy` to `proxy/`, the root path of the backend.
   if (operation.action === 'connect' && path.endsWith('/proxy')) path = `${path}/`
   const contentType = call.contentType || (operation.body?.contentTypes[0] ?? '')
   const body =
@@ -81,8 +81,8 @@ export function buildRequest(operation: ApiOperation, call: Values): BuiltReques
 }
 
 /**
- * A server that finds a body in a DELETE reads no option of the query, not even `dryRun`. So the body holds them all,
- * as JSON: what is previewed, sent and copied as a command is the same deletion.
+ * If a DELETE has a body, the server ignores all query options, including `dryRun`. Merge them into a JSON
+ * body, so that the preview, the request and the copied command agree.
  */
 function withOptionsInBody(request: BuiltRequest): BuiltRequest {
   const { operation, query, body } = request
@@ -120,7 +120,7 @@ export function refuseProblems({ problems, operation }: BuiltRequest): void {
 function routeOf(operation: ApiOperation, given: (name: string) => readonly string[]): CallRoute {
   const { method, action, subresource, group, resource } = operation
   const isOn = (name: string): boolean => given(name).some(value => truth.test(value))
-  // Those of POST ask for the same in an older protocol: they are opened as WebSockets, as the others are.
+  // The POST variants use an older streaming protocol, but are also opened as WebSockets.
   if (action === 'connect') return channels.has(subresource) ? 'channel' : 'plan'
   if (method === 'GET')
     return action === 'watch' || isOn('watch') || (subresource === 'log' && isOn('follow'))
@@ -131,7 +131,7 @@ function routeOf(operation: ApiOperation, given: (name: string) => readonly stri
   return isReview || given('dryRun').includes('All') ? 'read' : 'plan'
 }
 
-/** What may follow a proxy is a path; everything else is one segment of one. */
+/** Whether the parameter can span several path segments. */
 function isRest({ name }: ApiParameter): boolean {
   return name === 'path' || name === 'logpath'
 }
@@ -188,7 +188,7 @@ function textProblem(text: string, contentType: string): string {
   }
 }
 
-/** Query as text, empty or with its question mark. */
+/** Returns the query string with a leading `?`, or '' if the query is empty. */
 export function queryText(query: BuiltRequest['query']): string {
   const text = new URLSearchParams(query.map(([name, value]): [string, string] => [name, value])).toString()
   return text === '' ? '' : `?${text}`

@@ -2,24 +2,23 @@ import type { KindSchema, SchemaField } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
 const prefix = '#/components/schemas/'
-/** References that lead to references; no schema of a server has as many. */
+/** Guards against reference cycles. No real schema has a chain this long. */
 const mostReferences = 16
 
-/** A place of a schema, with the names of what was referred to on the way there. */
+/** A node in a kind's schema tree. */
 export interface SchemaNode {
   readonly path: readonly string[]
   readonly name: string
-  /** The schema itself, references followed. */
+  /** The schema after resolving references. */
   readonly schema: Fields
-  /** What referred to it: its description, default and extensions count first. */
+  /** The schema before resolving references. Its description, default and extensions take precedence. */
   readonly outer: Fields
   readonly reference: string
-  /** Names of schemas from the root to here. */
+  /** Names of the schemas referenced between the root and this node. */
   readonly above: readonly string[]
   readonly isRequired: boolean
 }
 
-/** The kind itself. */
 export function rootNode({ root, schemas }: KindSchema): SchemaNode {
   return {
     ...{ path: [], name: '', schema: fieldsOf(schemas[root]), outer: {}, reference: root },
@@ -27,7 +26,7 @@ export function rootNode({ root, schemas }: KindSchema): SchemaNode {
   }
 }
 
-/** Where the fields of a place are: its own, or those of the items and values inside of it. */
+/** Descends through list items and map values to the node that declares properties. */
 export function holderOf(set: KindSchema, node: SchemaNode): SchemaNode {
   let holder = node
   for (let depth = 0; depth < mostReferences; depth++) {
@@ -48,7 +47,7 @@ function insideOf(set: KindSchema, node: SchemaNode): SchemaNode | null {
     : null
 }
 
-/** Fields of a place, by name. */
+/** Returns a node's fields, sorted by name. */
 export function childrenOf(set: KindSchema, node: SchemaNode): readonly SchemaNode[] {
   const holder = holderOf(set, node)
   const required = new Set(listOf(holder.schema.required))
@@ -57,7 +56,7 @@ export function childrenOf(set: KindSchema, node: SchemaNode): readonly SchemaNo
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** The place of a path; what is inside of lists and maps needs no step of its own. Null: there is none. */
+/** Returns the node at `path`, or null. The `[]` and `{}` steps for lists and maps are optional. */
 export function nodeAt(set: KindSchema, path: readonly string[]): SchemaNode | null {
   let node = rootNode(set)
   for (const step of path) {
@@ -98,7 +97,7 @@ function nodeOf(
   }
 }
 
-/** `$ref`, or the `allOf` of one reference that carries a default beside it. */
+/** Reads a `$ref`, or a single-element `allOf`, which OpenAPI uses to give a reference a default. */
 function referenceOf(schema: Fields): string {
   const own = stringOf(schema.$ref)
   const only = listOf(schema.allOf)
@@ -106,13 +105,12 @@ function referenceOf(schema: Fields): string {
   return text.startsWith(prefix) ? text.slice(prefix.length) : ''
 }
 
-/** Whether a place holds itself, so that its fields go on for ever. */
+/** Whether the node's type is also one of its ancestors. */
 export function isRecursive(set: KindSchema, node: SchemaNode): boolean {
   const { reference, above } = holderOf(set, node)
   return reference !== '' && above.includes(reference)
 }
 
-/** A place in words. */
 export function describeNode(set: KindSchema, node: SchemaNode): SchemaField {
   const say = (name: string): unknown => node.outer[name] ?? node.schema[name]
   const holder = holderOf(set, node)
@@ -147,7 +145,7 @@ function keysOf(say: (name: string) => unknown): readonly string[] {
   return keys.length > 0 || merge === '' ? keys : [merge]
 }
 
-/** A type in words: `list of Container`, `map of string`, `integer (int32)`. */
+/** Examples: `list of Container`, `map of string`, `integer (int32)`. */
 export function typeOf(set: KindSchema, node: SchemaNode, depth = 0): string {
   const { schema } = node
   if (depth > 8) return 'object'

@@ -6,8 +6,8 @@ import { childrenOf, describeNode, rootNode, type SchemaNode } from './schemaNod
 const deepest = 6
 
 /**
- * What every object of a kind has to have, as YAML with empty values: a beginning for a body.
- * @param set null where the server has no schema of the kind
+ * Returns a starter YAML body with the kind's required fields.
+ * @param schema null if the server has no schema for the kind
  */
 export function templateOf({ body, method }: ApiOperation, set: KindSchema | null): string {
   if (body === null || body.kind === '' || method === 'DELETE' || method === 'PATCH') return ''

@@ -12,7 +12,7 @@ interface Prepared {
   readonly fileName: string
 }
 
-/** What is prepared is what is written: the texts stay here between the preview and the writing. */
+/** Keeps the prepared bundle in memory, so that the saved file matches the preview exactly. */
 export class SupportBundles {
   readonly #folder: string
   readonly #now: () => number
@@ -20,7 +20,10 @@ export class SupportBundles {
   #prepared: Prepared | null = null
   #ids = 0
 
-  /** @param folder proposed place; @param gather makes the files, free of credentials */
+  /**
+   * @param folder the suggested output folder
+   * @param collect builds the redacted files
+   */
   constructor(folder: string, now: () => number, gather: (hidesNames: boolean) => readonly BundleEntry[]) {
     this.#folder = folder
     this.#now = now
@@ -41,7 +44,7 @@ export class SupportBundles {
     }
   }
 
-  /** @throws AppError `gone` when another bundle was prepared since, or it has no such file */
+  /** @throws AppError `gone` if a newer bundle has replaced this one, or the file does not exist */
   text(id: number, name: string): string {
     const entry = this.#find(id).entries.find(each => each.name === name)
     if (entry === undefined)
@@ -50,8 +53,8 @@ export class SupportBundles {
   }
 
   /**
-   * @returns the path of the file, which only its owner may read
-   * @throws AppError `gone` as above, `badConfig` when the folder cannot be written
+   * @returns the path of the file, which is readable only by its owner
+   * @throws AppError `gone` if the bundle was replaced, or `badConfig` if the folder is not writable
    */
   async write(id: number, folder: string): Promise<string> {
     const { entries, fileName } = this.#find(id)

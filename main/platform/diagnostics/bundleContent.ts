@@ -14,15 +14,13 @@ import { NameHiding } from './hideNames.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
 
-/** One file of a bundle. */
 export interface BundleEntry {
   readonly name: string
-  /** What it is, in a sentence. */
   readonly what: string
   readonly text: string
 }
 
-/** What a bundle says of one context. Discovery and session are null while it is closed. */
+/** `discovery` and `session` are null while the context is closed. */
 export interface BundleContext {
   readonly entry: ContextEntry
   readonly session: SessionState | null
@@ -30,7 +28,6 @@ export interface BundleContext {
   readonly figures: ConnectionFigures | null
 }
 
-/** Everything a bundle is made of, as it stands now. */
 export interface BundleSources {
   readonly info: AppInfo
   readonly settings: unknown
@@ -41,10 +38,12 @@ export interface BundleSources {
   readonly secrets: KnownSecrets
 }
 
-/** Of the log, at most so many bytes go into a bundle: the latest of the three files. */
+/** Only the end of the log is included, up to this size. */
 const mostLogBytes = 2_000_000
 
-/** The files of a support bundle. No credential, no kubeconfig and no object of a cluster is in them. */
+/**
+ * Builds the files of a support bundle. They contain no credentials, kubeconfig contents or cluster objects.
+ */
 export function bundleEntries(sources: BundleSources, hidesNames: boolean): readonly BundleEntry[] {
   const hiding = hidesNames ? hidingOf(sources) : null
   const json = (value: unknown): string => `${JSON.stringify(hiding?.tree(value) ?? value, null, 2)}\n`
@@ -76,7 +75,7 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
     { name: 'log.jsonl', what: 'Recent log entries', text: logText(info.logFile, hiding) },
   ]
   const all = [readme(files, hidesNames, info), ...files]
-  // Everything once more as a text: what no rule for values saw, the list of known secrets does.
+  // A final pass over the serialized text catches secrets that field-level redaction missed.
   return all.map(file => ({ ...file, text: sources.secrets.mask(redactText(file.text)) }))
 }
 
@@ -108,7 +107,7 @@ function contextSummary({ entry, session, discovery, figures }: BundleContext): 
     cluster,
     server,
     user,
-    // The command of a plugin may be a path of the user's; which sort it is tells enough.
+    // Report only the type, since an exec plugin's command can contain a personal path.
     signIn: signIn.type,
     namespace,
     isProtected,
@@ -122,7 +121,7 @@ function contextSummary({ entry, session, discovery, figures }: BundleContext): 
 function discoverySummary({ resources, failures, readAt }: Discovery): unknown {
   const kinds = new Map<string, number>()
   for (const { group, version } of resources) {
-    // Groups of custom resources name products and companies; those of Kubernetes name neither.
+    // Custom API group names can identify products and companies.
     const key = !isCustom(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom API groups'
     kinds.set(key, (kinds.get(key) ?? 0) + 1)
   }
@@ -138,7 +137,7 @@ function isCustom(group: string): boolean {
   return group.includes('.') && !group.endsWith('.k8s.io')
 }
 
-/** The words of a problem may quote a line of the file: only its kind is told. */
+/** Reports only the kind of a problem, since its message may quote the kubeconfig. */
 function fileSummary({ path, from, contexts, problem }: KubeconfigFile): unknown {
   return { path, from, contexts, ...(problem === undefined ? {} : { problem: problem.kind }) }
 }
@@ -152,7 +151,7 @@ function withoutNames(timings: ContextTimings, hiding: NameHiding | null): Conte
   return { ...timings, requests: timings.requests.map(hidden), streams: timings.streams.map(hidden) }
 }
 
-/** Lines of the log and its older file, the oldest first; each as JSON, or left out. */
+/** Reads the rotated and current logs, oldest first. Lines that are not JSON are omitted. */
 function logText(file: string, hiding: NameHiding | null): string {
   const whole = [`${file}.1`, file].map(name => tailOf(name, mostLogBytes)).join('')
   const text = whole.slice(-mostLogBytes)
@@ -178,7 +177,7 @@ function tailOf(file: string, bytes: number): string {
   try {
     handle = openSync(file, 'r')
   } catch {
-    return '' // nothing was logged to it yet
+    return '' // The log file does not exist yet.
   }
   try {
     const { size } = fstatSync(handle)
@@ -209,7 +208,7 @@ function hidingOf({ contexts, files, settings }: BundleSources): NameHiding {
   return hiding
 }
 
-/** Settings name files, folders, namespaces and patterns: every text of theirs that is no word of ours. */
+/** Registers the paths, aliases, patterns and namespaces in the settings for anonymization. */
 function addPaths(hiding: NameHiding, settings: unknown): void {
   if (typeof settings !== 'object' || settings === null) return
   const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = settings as Readonly<

@@ -13,7 +13,7 @@ import { secretsOfEnvironment } from './looksSecret.ts'
 import { ProcessWatch } from './processFigures.ts'
 import { Recorder } from './recorder.ts'
 
-/** What the rest of the engine is asked for when somebody looks. */
+/** Accessors through which diagnostics read the engine's current state. */
 export interface DiagnosticsQuestions {
   readonly info: AppInfo
   readonly figures: () => readonly ConnectionFigures[]
@@ -23,16 +23,15 @@ export interface DiagnosticsQuestions {
   readonly files: () => readonly KubeconfigFile[]
 }
 
-/** The diagnostics of one engine. */
 export interface Diagnostics {
   readonly log: Log
-  /** Credentials of this run: whatever is added is masked in the log and in bundles from then on. */
+  /** Credentials added here are masked in all later log lines and support bundles. */
   readonly secrets: KnownSecrets
   readonly recorder: Recorder
   handlers(questions: DiagnosticsQuestions): HandlersOf<'diagnostics'>
 }
 
-/** @param logFile made when the first line is written */
+/** @param logFile created on the first write */
 export function createDiagnostics(options: {
   readonly logFile: string
   readonly clock: Clock
@@ -66,7 +65,7 @@ export function createDiagnostics(options: {
   return { log, secrets, recorder, handlers }
 }
 
-/** Where a bundle is looked for by hand afterwards, so no hidden folder. */
+/** A visible folder, so that the user can easily find the bundle. */
 function proposedFolder(): string {
   const downloads = path.join(homedir(), 'Downloads')
   return existsSync(downloads) ? downloads : homedir()

@@ -153,7 +153,7 @@ test('the file is for its owner alone and rotates by size, keeping two older one
   rmSync(folder, { recursive: true })
 })
 
-/** Sizes and numbers of lines of the log and its older files, the log first. */
+/** Returns the size and line count of the log and its backups, newest first. */
 function filesOf(file: string): readonly { readonly size: number; readonly lines: number }[] {
   return [file, `${file}.1`, `${file}.2`]
     .filter(name => existsSync(name))
@@ -169,7 +169,7 @@ test('long after a rotation files are still filled before the next one', () => {
   sink.close?.()
   const [present, ...older] = filesOf(file)
   expect(present!.lines).toBeGreaterThan(0)
-  // The line that goes past the size is the last of its file.
+  // The line that exceeds the limit is the last one in its file.
   expect(older).toEqual([
     { size: 1100, lines: 11 },
     { size: 1100, lines: 11 },
@@ -205,7 +205,7 @@ test('a log that is reopened goes on where it was', () => {
   rmSync(folder, { recursive: true })
 })
 
-/** No system can create a file below a regular file. */
+/** A path under a regular file cannot be created on any platform. */
 const unwritable = path.join(import.meta.filename, 'gatehouse.log')
 
 test('a log that cannot be written hurts nobody', () => {

@@ -20,7 +20,6 @@ interface DiagnosticsSources {
   readonly log: Log
   readonly clock: Clock
   readonly info: AppInfo
-  /** Figures of every open context at this moment. */
   readonly figures: () => readonly ConnectionFigures[]
   readonly memory: LogMemory
   readonly recorder: Recorder
@@ -28,12 +27,11 @@ interface DiagnosticsSources {
   readonly bundles: SupportBundles
 }
 
-/** Often enough for a status line, seldom enough to cost nothing. */
+/** Frequent enough for the status bar, at negligible cost. */
 const figuresEveryMillis = 1000
-/** Lines of a log that comes fast are gathered for this long. */
+/** Bursts of log lines are batched for this long. */
 const logEveryMillis = 200
 
-/** The `diagnostics.*` part of the protocol. */
 export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'diagnostics'> {
   const { bundles } = sources
   return {
@@ -88,7 +86,7 @@ function logStream({ clock, memory }: DiagnosticsSources, notify: () => void): O
   return {
     take: () => {
       const { last, ...frame } = memory.since(taken ?? 0)
-      // The first frame is told even when it is empty: nothing was logged yet.
+      // Always send the first frame, even if the log is empty.
       if (taken !== null && frame.lines.length === 0) return undefined
       taken = last
       return frame
@@ -142,7 +140,7 @@ function timingsNow(
   }
 }
 
-/** Runs at once and then every second, until it is cancelled. */
+/** Runs immediately and then every second until canceled. */
 function everySecond(clock: Clock, run: () => void): Timer {
   let timer: Timer
   const tick = (): void => {

@@ -4,14 +4,14 @@ import { apiPathOf } from './operation.ts'
 
 export type NameKind = 'context' | 'cluster' | 'server' | 'user' | 'namespace' | 'file' | 'machine' | 'group'
 
-/** Names that say nothing about anybody. */
+/** Generic names that need no anonymization. */
 const plain = new Set(['', 'default', 'sample', 'localhost', '127.0.0.1', '::1', 'kube-system', 'root'])
 
-/** Paths of files, on every system; those of the API say nothing about the machine. */
+/** Matches POSIX and Windows file paths, but not Kubernetes API paths. */
 const pathPattern =
   /(?<![\w/:.])(?!\/(?:apis?|openapi|livez|readyz|healthz|version)\b)(?:\/[\w.@+-]+){2,}|\b[A-Za-z]:\\[^\s"']+/g
 
-/** Fields whose texts are words of ours, which may be the names of somebody's contexts too. */
+/** Fields with fixed values, which are kept even if a context happens to have the same name. */
 const ownWords = new Set([
   'phase',
   'kind',
@@ -28,8 +28,8 @@ const ownWords = new Set([
 ])
 
 /**
- * Puts stand-ins in place of names. Equal names get equal stand-ins within one bundle and others in
- * the next, so that they can be followed but not guessed.
+ * Replaces names with pseudonyms. The key is random for each bundle, so pseudonyms are consistent within a
+ * bundle but cannot be guessed.
  */
 export class NameHiding {
   readonly #key = randomBytes(32)
@@ -48,7 +48,7 @@ export class NameHiding {
     this.#pattern = null
   }
 
-  /** A text with all known names replaced, and what a message quotes or addresses besides. */
+  /** Replaces known names, file paths, namespaces, quoted strings and IP addresses. */
   text(text: string): string {
     return text
       .replace(this.#namesPattern(), name => this.#known.get(name) ?? name)
@@ -58,7 +58,7 @@ export class NameHiding {
       .replace(/\b(?!127\.)(?:\d{1,3}\.){3}\d{1,3}\b/g, '[address]')
   }
 
-  /** A tree of plain values. Keys that are ids or paths are names too; other keys are ours. */
+  /** Anonymizes a JSON value recursively, including keys that look like context IDs or paths. */
   tree(value: unknown): unknown {
     if (typeof value === 'string') return this.text(value)
     if (Array.isArray(value)) return value.map(item => this.tree(item))
@@ -71,7 +71,7 @@ export class NameHiding {
     )
   }
 
-  /** A path of the API without the names in it. */
+  /** Hides the namespace, object name and selectors in an API path. */
   path(printed: string): string {
     const mark = printed.indexOf('?')
     const path = mark < 0 ? printed : printed.slice(0, mark)
@@ -104,6 +104,6 @@ function accountName(): string {
   try {
     return userInfo().username
   } catch {
-    return '' // an account without an entry in the system's list
+    return '' // The user has no passwd entry.
   }
 }

@@ -1,21 +1,21 @@
 import { mask } from './mask.ts'
 
-/** Shorter values are words of every sentence; the rules for fields and headers cover them. */
+/** Shorter values would match ordinary words. The field and header rules cover them. */
 const shortest = 6
-/** A line of a key, or a piece of a secret that was cut off, counts from this length on. */
+/** Minimum length for a line of a key or a fragment of a truncated secret. */
 const shortestPiece = 16
 const shortestBase64 = 8
-/** Tokens are renewed for days: beyond this many forms, the secrets told longest ago are forgotten. */
+/** Tokens rotate during long sessions, so the oldest secrets are evicted beyond this many variants. */
 const mostForms = 20_000
 
 /**
- * The credentials of this run, in every spelling in which they could get into a text. Patterns
- * find what looks like a credential; this finds what is one, wherever a message quotes it.
+ * Masks the credentials in use, in any common encoding. Complements pattern-based redaction by matching exact
+ * values.
  */
 export class KnownSecrets {
-  /** The forms of each secret, the one told last at the end. */
+  /** Ordered from least to most recently added. */
   readonly #known = new Map<string, readonly Form[]>()
-  /** Forms by how they begin, longest first: a text is searched once, however many there are. */
+  /** Longest variants first. The index allows a single pass over the text. */
   readonly #byStart = new Map<string, Form[]>()
   #count = 0
 
@@ -36,7 +36,6 @@ export class KnownSecrets {
     }
   }
 
-  /** The text with every form of every secret masked. */
   mask(text: string): string {
     let result = ''
     let end = 0
@@ -79,7 +78,7 @@ function startOf(text: string, at: number): string {
   return text.slice(at, at + shortest)
 }
 
-/** Where a form that stands at a place begins and ends, with what shares bits with it. */
+/** Returns the range of a match, extended to the adjacent base64 characters that share its bits. */
 function extentOf(form: Form, text: string, at: number): { readonly from: number; readonly to: number } {
   let [from, to] = [at, at + form.text.length]
   if (!form.isBase64) return { from, to }
@@ -93,7 +92,7 @@ interface Form {
   readonly isBase64: boolean
 }
 
-/** The spellings of a secret: as it is, escaped, encoded, in pieces. */
+/** Returns the raw, escaped, encoded and truncated variants of a secret. */
 function formsOf(value: string): readonly Form[] {
   const lines = value.split(/\r?\n/).map(line => line.trim())
   const pieces = lines.length > 1 ? lines.filter(line => line.length >= shortestPiece) : cutOff(value)
@@ -107,7 +106,7 @@ function formsOf(value: string): readonly Form[] {
   )
 }
 
-/** What is left of a long secret where a text was cut in the middle of it. */
+/** The start and end of a long secret, which remain if a message truncates it. */
 function cutOff(value: string): readonly string[] {
   return value.length < 2 * shortestPiece ? [] : [value.slice(0, shortestPiece), value.slice(-shortestPiece)]
 }
@@ -137,8 +136,8 @@ function base64Forms(text: string): readonly string[] {
 }
 
 /**
- * Base64 of the bytes behind `offset` unknown ones, without the characters that depend on what
- * stands before and behind: so it is found inside a larger encoded text, such as `user:password`.
+ * Encodes the bytes as if preceded by `offset` unknown bytes, dropping the characters that depend on adjacent
+ * data. This finds a secret inside a larger encoded string, such as `user:password`.
  */
 function base64At(bytes: Buffer, offset: number): readonly string[] {
   const padded = Buffer.concat([Buffer.alloc(offset), bytes])

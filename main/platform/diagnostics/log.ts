@@ -5,7 +5,7 @@ import { type LineSink, rotatingFile } from './rotation.ts'
 
 type LogFields = Readonly<Record<string, unknown>>
 
-/** A log of JSON lines. Fields and messages lose every credential before they are written. */
+/** A JSON Lines log. Credentials are redacted from messages and fields before they are written. */
 export interface Log {
   debug(message: string, fields?: LogFields): void
   info(message: string, fields?: LogFields): void
@@ -14,10 +14,10 @@ export interface Log {
   close(): void
 }
 
-/** A file path, or anything that takes whole lines. */
+/** A file path or a line sink. */
 type LogTarget = string | LineSink
 
-/** Says nothing; for tests and for commands that print their own errors. */
+/** A no-op log for tests and for commands that print their own errors. */
 export const silentLog: Log = {
   debug: () => undefined,
   info: () => undefined,
@@ -30,19 +30,18 @@ interface LogOptions {
   readonly level?: 'debug' | 'info' | 'warn' | 'error'
   /** Size in bytes at which the file is rotated. Two older files are kept. Default 5 MB. */
   readonly maximumBytes?: number
-  /** Credentials of this run, masked wherever a line quotes them. */
+  /** Credentials to mask in every line. */
   readonly secrets?: KnownSecrets
-  /** Gets the same lines, e.g. to keep the last ones in memory. */
+  /** An additional sink that receives the same lines. */
   readonly also?: LineSink
 }
 
 /**
- * @param target file to append to (created with its folder, for the owner alone), or a stream
+ * @param target a sink, or a file to append to. The file and its folder are created with owner-only access.
  */
 export function createLog(target: LogTarget, options: LogOptions = {}): Log {
   const sink = typeof target === 'string' ? rotatingFile(target, options.maximumBytes ?? 5_000_000) : target
-  // The line as a whole goes through the text rules once more: what a rule for values missed,
-  // such as a token inside an escaped string, does not reach the disk either.
+  // Redact the serialized line too, to catch cases such as a token inside an escaped string.
   const lines = {
     write: (line: string) => {
       const text = redactText(line)
@@ -63,7 +62,7 @@ export function createLog(target: LogTarget, options: LogOptions = {}): Log {
     warn: at('warn'),
     error: at('error'),
     close: () => {
-      // Requests that the shutdown cancels report later. Only a real error may open the file again.
+      // Requests canceled by the shutdown still log afterward. Only errors should reopen the file.
       logger.level = 'error'
       sink.close?.()
     },

@@ -3,20 +3,19 @@ import type { LogFrame, LogLevel, LogLine } from '#shared/ipc/index.ts'
 import { tryParseJson } from '#shared/kube/index.ts'
 import type { LineSink } from './rotation.ts'
 
-/** Enough for an hour of trouble, at a few hundred kilobytes. */
+/** About an hour of errors, or a few hundred kilobytes. */
 const capacity = 2000
 
-/** The last lines of the log, as they were written; read only when somebody looks. */
+/** Buffers the most recent log lines. They are parsed only when read. */
 export class LogMemory implements LineSink {
   readonly #lines: string[] = []
   readonly #listeners = new Set<() => void>()
-  /** Id of the line that comes next, and of the first one that is still here. */
   #next = 1
 
   write(line: string): void {
     this.#lines.push(line)
     this.#next++
-    // Half a capacity at once: moving the array with every line would be the most work of all.
+    // Trim in batches, because shifting the array for every line would be slow.
     if (this.#lines.length >= capacity * 1.5) this.#lines.splice(0, this.#lines.length - capacity)
     for (const listener of this.#listeners) listener()
   }
@@ -26,7 +25,7 @@ export class LogMemory implements LineSink {
     return () => this.#listeners.delete(listener)
   }
 
-  /** The lines after an id (0: all that are here), the latest `capacity` of them. */
+  /** Returns up to `capacity` of the latest lines after `id`. Pass 0 for all buffered lines. */
   since(id: number): LogFrame & { readonly last: number } {
     const first = Math.max(1, this.#next - Math.min(this.#lines.length, capacity))
     const from = Math.max(id + 1, first)
@@ -47,7 +46,7 @@ const levels: ReadonlyMap<unknown, LogLevel> = new Map([
   [50, 'error'],
 ])
 
-/** A line of the log as it is shown. A line that is no JSON is a message as a whole. */
+/** A line that is not JSON becomes a plain message. */
 export function logLine(id: number, text: string): LogLine {
   const parsed = tryParseJson(text)
   if (typeof parsed !== 'object' || parsed === null)

@@ -1,26 +1,26 @@
 const secretName = /token|secret|passw|pwd|credential|auth|api[-_]?key|access[-_]?key|private|cookie|session/i
 
-/** True for names of flags and variables whose value is a credential as a rule. */
+/** Whether a flag or variable name suggests a credential. */
 export function isSecretName(name: string): boolean {
   return secretName.test(name)
 }
 
-/** True for long values of letters and digits mixed: made by a machine, not a word or a path. */
+/** Whether a value looks machine-generated: long, with both letters and digits, and not a path. */
 export function looksSecret(value: string): boolean {
   return value.length >= 16 && !/[\s/\\]/.test(value) && /\d/.test(value) && /[a-z]/i.test(value)
 }
 
-/** Values of an environment that are credentials by the name of their variable. */
+/** Returns the values of environment variables whose names suggest a credential. */
 export function secretsOfEnvironment(env: Readonly<Record<string, string | undefined>>): readonly string[] {
   return Object.entries(env).flatMap(([name, value]) =>
-    // Many variables of this name hold the path of a socket or a file.
+    // Skip paths, since such variables often point to a socket or file.
     value !== undefined && isSecretName(name) && !/^[./~]|^[A-Z]:\\/.test(value) && value.length >= 8
       ? [value]
       : [],
   )
 }
 
-/** What of a command line is a credential: values of flags that say so, and what looks like one. */
+/** Returns the values of credential flags, and other arguments that look like secrets. */
 export function secretsOfArguments(args: readonly string[]): readonly string[] {
   return args.flatMap((argument, index) => {
     const [, name, value] = /^--?([^=]+)=([\s\S]*)$/.exec(argument) ?? []

@@ -1,2 +1,2 @@
-/** What stands where a credential stood. */
+/** The placeholder that replaces a credential. */
 export const mask = '[redacted]'

@@ -4,18 +4,18 @@ import path from 'node:path'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 
 export interface NewFile {
-  /** Absolute, or below the home folder with `~/`. */
+  /** An absolute path, or one that starts with `~/`. */
   readonly folder: string
   readonly name: string
   readonly content: Uint8Array | string
-  /** What it is, as the subject of a sentence. */
+  /** The subject of error messages, such as "The audit". */
   readonly what: string
 }
 
 /**
- * Writes a file that was not there before. One of its name stays as it is; the new one gets a number.
- * @returns the path of the file, which only its owner may read
- * @throws AppError `invalid` where the folder is no absolute one, `badConfig` when it cannot be written
+ * Writes a file without overwriting. If the name is taken, a numeric suffix is added.
+ * @returns the path of the file, which is readable only by its owner
+ * @throws AppError `invalid` if the folder is not absolute, or `badConfig` if it is not writable
  */
 export async function writeNewFile({ folder, name, content, what }: NewFile): Promise<string> {
   const place = absoluteFolder(folder)

@@ -7,7 +7,7 @@ interface Asked {
   readonly query: Readonly<Record<string, string | number | boolean | undefined>>
 }
 
-/** The parts of a path of the API: where a resource stands in it. */
+/** The components of a Kubernetes API path. */
 export interface ApiPath {
   readonly group: string
   readonly resource: string
@@ -22,7 +22,7 @@ export function apiPathOf(path: string): ApiPath | null {
   if (root !== 'api' && root !== 'apis') return null
   const group = root === 'apis' ? (rest.shift() ?? '') : ''
   rest.shift()
-  // `/namespaces/x` alone is the namespace itself, and so are its status and finalize.
+  // `/namespaces/x` and its status and finalize subresources refer to the Namespace object itself.
   const isWithin =
     rest[0] === 'namespaces' && rest.length >= 3 && rest[2] !== 'status' && rest[2] !== 'finalize'
   const namespace = isWithin ? (rest[1] ?? '') : ''
@@ -37,7 +37,9 @@ const verbs: ReadonlyMap<string, string> = new Map([
   ['DELETE', 'delete'],
 ])
 
-/** What is alike: verb and kind, e.g. `list pods`, `get pods/log`; else the method and the path. */
+/**
+ * Returns a label for grouping requests, such as `list pods`. Non-resource requests use the method and path.
+ */
 export function operationOf({ method, path, query }: Asked): string {
   const parts = apiPathOf(path)
   if (parts === null) return `${method} ${path.startsWith('/openapi') ? '/openapi' : path}`
@@ -47,7 +49,7 @@ export function operationOf({ method, path, query }: Asked): string {
   return `${verbs.get(method) ?? reading} ${kind}`
 }
 
-/** Path and query for a person to read: without tokens of pages, and with credentials masked. */
+/** Formats a path and query for display, hiding continue tokens and credentials. */
 export function printedPath(path: string, query: Asked['query']): string {
   const parameters = Object.entries(query).flatMap(([name, value]) =>
     value === undefined || value === '' ? [] : [`${name}=${name === 'continue' ? '…' : String(value)}`],

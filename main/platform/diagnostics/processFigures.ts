@@ -2,16 +2,16 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import type { ProcessFigures } from '#shared/ipc/index.ts'
 
 const nanosPerMilli = 1e6
-/** The histogram's own timer: what it measures above this is delay. */
+/** The sampling interval in milliseconds. Samples include it, so it is subtracted. */
 const resolution = 20
 
-/** Memory and delay of this process. The delay is measured only between `start` and `stop`. */
+/** Reports memory use and event loop delay. The delay is measured only between `start` and `stop`. */
 export class ProcessWatch {
   readonly #openWatches: () => number
   #delay: ReturnType<typeof monitorEventLoopDelay> | null = null
   #users = 0
 
-  /** @param openWatches streams open now */
+  /** @param openWatches returns the number of open watches */
   constructor(openWatches: () => number) {
     this.#openWatches = openWatches
   }
@@ -30,7 +30,7 @@ export class ProcessWatch {
     this.#delay = null
   }
 
-  /** Delays are those since the last call. */
+  /** The delay statistics cover the time since the previous call. */
   read(): ProcessFigures {
     const memory = process.memoryUsage()
     const delay = this.#delay

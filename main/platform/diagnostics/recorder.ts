@@ -6,9 +6,8 @@ import type { KnownSecrets } from './knownSecrets.ts'
 import { operationOf, printedPath } from './operation.ts'
 import { summarize } from './summary.ts'
 
-/** Requests of a context that are remembered. */
 const remembered = 200
-/** Contexts whose requests are remembered; those that were used longest ago are forgotten. */
+/** The least recently used contexts are evicted beyond this limit. */
 const mostContexts = 60
 
 interface StartedRequest {
@@ -19,20 +18,20 @@ interface StartedRequest {
   readonly isStream: boolean
 }
 
-/** One request as it goes on. `ended` counts once; what comes after it is ignored. */
+/** Callbacks for one in-flight request. Only the first `onEnd` call has an effect. */
 export interface RequestRecording {
-  /** Sent once more, after a lost connection or with renewed credentials. */
+  /** The request was resent after a lost connection or with refreshed credentials. */
   repeated(): void
   answered(status: number, headers: Readonly<Record<string, string | readonly string[] | undefined>>): void
   received(bytes: number): void
   ended(failure: AppErrorKind | null): void
 }
 
-/** The certificates of a connection, as its last handshake showed them. */
+/** The certificates from a connection's latest TLS handshake. */
 export interface SeenCertificates {
-  /** Of the server, as DER; null where nothing was verified yet, or nothing is. */
+  /** The server certificate as DER, or null if none has been verified. */
   readonly server: Uint8Array | null
-  /** The one we show, as PEM; null for none. */
+  /** The client certificate as PEM, or null if none is used. */
   readonly client: string | null
   readonly how: 'plain' | 'verified' | 'notVerified'
 }
@@ -55,15 +54,15 @@ interface Kept extends StartedRequest {
 interface ContextRecord {
   total: number
   failed: number
-  /** A ring: the newest stands before `next`. */
+  /** A ring buffer. The newest entry is just before index `next`. */
   readonly ring: Kept[]
   next: number
   readonly underWay: Set<Kept>
 }
 
 /**
- * What the sessions tell of their requests: a ring of the last ones by context, and those under
- * way. Nothing is worked out before somebody looks; no header and no body is kept.
+ * Records each context's recent and in-flight requests, without headers or bodies. Summaries are computed on
+ * demand.
  */
 export class Recorder {
   readonly secrets: KnownSecrets
@@ -115,7 +114,7 @@ export class Recorder {
     return [...this.#contexts.keys()]
   }
 
-  /** Totals of a context: cheap, for a list of them. */
+  /** A cheap summary for the context list. */
   totalsOf(context: ContextId): {
     readonly total: number
     readonly failed: number
@@ -126,7 +125,6 @@ export class Recorder {
     return { total: record?.total ?? 0, failed: record?.failed ?? 0, streams }
   }
 
-  /** Everything that is remembered of a context. */
   timingsOf(context: ContextId, isOpen: boolean): ContextTimings {
     const record = this.#contexts.get(context)
     if (record === undefined)
@@ -172,7 +170,7 @@ export class Recorder {
 
   #recordOf(context: ContextId): ContextRecord {
     const known = this.#contexts.get(context)
-    // Set anew, so that the first of the map is the one used longest ago.
+    // Reinsert the entry to keep the map in LRU order.
     this.#contexts.delete(context)
     const record = known ?? { total: 0, failed: 0, ring: [], next: 0, underWay: new Set<Kept>() }
     this.#contexts.set(context, record)

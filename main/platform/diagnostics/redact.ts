@@ -1,7 +1,7 @@
 import { mask } from './mask.ts'
 import { textRules } from './textRules.ts'
 
-/** Names of fields whose value is a credential, in the spellings of kubeconfigs, HTTP and OAuth. */
+/** Names of credential fields in kubeconfigs, HTTP headers and OAuth. */
 const secretNames = new Set(
   [
     'authorization',
@@ -34,12 +34,15 @@ const secretNames = new Set(
   ].map(plainName),
 )
 
-/** `clientKeyData`, `client-key-data` and `client_key_data` are one name. */
+/** Treats `clientKeyData`, `client-key-data` and `client_key_data` as the same name. */
 function plainName(name: string): string {
   return name.toLowerCase().replace(/[-_]/g, '')
 }
 
-/** `X-Auth-Token`, `webhookToken`, `DB_PASS`: texts only, since e.g. a volume has a `secret`. */
+/**
+ * Suffix matches such as `X-Auth-Token` or `DB_PASS` apply only to strings, so a volume's `secret` object is
+ * kept.
+ */
 function namesCredential(name: string, value: unknown): boolean {
   if (secretNames.has(plainName(name))) return true
   if (typeof value !== 'string') return false
@@ -49,7 +52,7 @@ function namesCredential(name: string, value: unknown): boolean {
   )
 }
 
-/** Takes credentials out of running text: tokens, headers, private keys, passwords, Secrets. */
+/** Redacts tokens, credential headers, private keys, passwords and Secret data in free text. */
 export function redactText(text: string): string {
   const isSecret = isSecretText(text)
   if (isSecret) {
@@ -65,7 +68,7 @@ function isSecretText(text: string): boolean {
   return /kind\\*["']?\s*:\s*\\*["']?Secret(?:List)?\b/.test(text)
 }
 
-/** JSON is masked by its structure, since values may hold braces and quotes; null for other text. */
+/** Redacts JSON structurally, since values can contain braces and quotes. Returns null for other text. */
 function redactJson(text: string): string | null {
   if (!/^\s*[{["]/.test(text)) return null
   try {
@@ -79,7 +82,7 @@ function redactJson(text: string): string | null {
 function maskSecretText(text: string): string {
   const withoutMaps = text.replace(/((?:data|stringData)\\*["']?\s*:\s*)\{[^{}]*\}/g, '$1{}')
   const kept: string[] = []
-  /** Column of the key whose lines are left out. */
+  /** Indentation of the key whose nested lines are being dropped. */
   let column: number | null = null
   for (const line of withoutMaps.split('\n')) {
     const indent = /^[ \t]*/.exec(line)?.[0].length ?? 0
@@ -94,14 +97,14 @@ function maskSecretText(text: string): string {
 }
 
 /**
- * The same for structured values: fields with the name of a credential, the content of Secret
- * objects, and every string by `redactText`. Returns a copy; cycles and depths over 12 are cut.
+ * Returns a copy with credential fields and Secret data masked, and `redactText` applied to every string.
+ * Nesting beyond 12 levels is truncated, which also handles cycles.
  */
 export function redact(value: unknown): unknown {
   return redactAt(value, 0, false)
 }
 
-/** @param isSecret the value is a Secret although it does not say so: an item of a `SecretList` */
+/** @param isSecret true for the items of a `SecretList`, which have no `kind` */
 function redactAt(value: unknown, depth: number, isSecret: boolean): unknown {
   if (typeof value === 'string') return redactText(value)
   if (typeof value === 'bigint') return value.toString()
@@ -124,7 +127,7 @@ function redactAt(value: unknown, depth: number, isSecret: boolean): unknown {
   )
 }
 
-/** An `AppErrorBody`: its causes are what a plugin or a server printed, free text of any content. */
+/** Detects an `AppErrorBody`, whose `causes` contain arbitrary output from plugins or servers. */
 function isErrorBody(value: object): boolean {
   return 'kind' in value && 'message' in value && typeof value.message === 'string'
 }

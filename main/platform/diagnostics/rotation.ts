@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, mkdirSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
 import path from 'node:path'
 
-/** Takes whole lines, each with its line feed. */
+/** Receives complete lines, including the trailing newline. */
 export interface LineSink {
   write(line: string): void
   close?(): void
@@ -10,9 +10,8 @@ export interface LineSink {
 const olderFiles = 2
 
 /**
- * Appends to a file and moves it to `.1`, `.2` when it grows past a size. Lines are written at
- * once, so that the last one before a crash is there. A disk that refuses is tolerated: a log
- * must never take down what it reports on.
+ * Appends to a file and rotates it to `.1` and `.2` when it exceeds `maxBytes`. Writes are synchronous so
+ * that the last line survives a crash. Write errors are ignored, since logging must not crash the app.
  */
 export function rotatingFile(file: string, maximumBytes: number): LineSink {
   let handle: number | null = null
@@ -42,7 +41,7 @@ export function rotatingFile(file: string, maximumBytes: number): LineSink {
         rotate()
         descriptor = open()
       }
-      // Added only after `open` has set the size anew.
+      // Update `size` only after `open`, which resets it.
       const written = writeSync(descriptor, line)
       size += written
     } catch {

@@ -1,13 +1,12 @@
 import { decodeUrlPart } from '#shared/text/index.ts'
 import { isSecretName, looksSecret, secretsOfArguments } from './looksSecret.ts'
 
-/** Fields of a resolved context whose text is a credential, whatever it looks like. */
+/** Fields of a resolved context that always contain a credential. */
 const credentialFields = new Set(['token', 'fallback', 'password', 'clientSecret', 'idToken', 'refreshToken'])
 
 /**
- * Every credential in what a kubeconfig says of a context: tokens, passwords, keys (also line by
- * line), credentials of addresses, and those in the arguments and the environment of a plugin.
- * Reads any shape.
+ * Collects the credentials in a resolved context: tokens, passwords, keys, URL credentials, and secrets in an
+ * exec plugin's arguments or environment. Accepts any value.
  */
 export function secretsOfTarget(target: unknown): readonly string[] {
   const found: string[] = []

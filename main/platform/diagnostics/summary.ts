@@ -1,6 +1,6 @@
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 
-/** Sums up what is alike, the slowest first. Requests that were cancelled tell nothing of the server. */
+/** Summarizes requests by operation, slowest first. Ignores requests canceled before a response. */
 export function summarize(requests: readonly RequestTiming[]): readonly OperationSummary[] {
   const measured = requests.filter(
     ({ failure, headMillis }) => failure !== 'cancelled' || headMillis !== null,
@@ -24,7 +24,10 @@ function summaryOf(operation: string, group: readonly RequestTiming[]): Operatio
   }
 }
 
-/** By the nearest rank; 0 for none. @param sorted ascending */
+/**
+ * Nearest-rank quantile, or 0 for an empty list.
+ * @param sorted values in ascending order
+ */
 export function quantile(sorted: readonly number[], share: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? 0
 }

@@ -3,14 +3,14 @@ import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts
 import { gapOf, isMapping, type Known, type KubeObject } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 
-/** `reason` of an error about something that was named and is not there; it is not about a draft. */
+/** Error `reason` for a requested policy or namespace that does not exist. */
 export const notThere = 'NotThere'
 
-/** What was asked for, and the policies that there are; each kind of them. */
+/** The audit request and the existing policies to validate it against. */
 export interface Asked {
-  /** Names; null: all. */
+  /** Policy names, or null for all policies. */
   readonly policies: readonly string[] | null
-  /** null where nothing is tried. */
+  /** Null if the audit has no draft. */
   readonly draft: readonly KubeObject[] | null
   readonly known: readonly Known[]
   /** The names of engine policies and constraints. */
@@ -18,8 +18,8 @@ export interface Asked {
 }
 
 /**
- * Why there is nothing to audit as it was asked; null where there is. A policy that may not be read may be
- * the one that was named, and the one that takes a parameter.
+ * Returns an error if a requested policy does not exist or the draft has nothing to evaluate. Skips
+ * validation while a policy list is incomplete, since a missing policy could make the request valid.
  */
 export function refusalOf({ policies, draft, known, engineNames = [] }: Asked): AppErrorBody | null {
   if (known.some(each => each.state === 'loading' || gapOf(each) !== null)) return null
@@ -38,7 +38,10 @@ export function refusalOf({ policies, draft, known, engineNames = [] }: Asked): 
   }
 }
 
-/** Namespaces that are not there. One that may not be read is taken to be. @throws AppError `cancelled` */
+/**
+ * Returns the namespaces that do not exist. Unreadable namespaces are assumed to exist.
+ * @throws AppError `cancelled`
+ */
 export async function missingNamespaces(
   api: ApiClient,
   namespaces: readonly string[],
@@ -59,7 +62,7 @@ export async function missingNamespaces(
   return found.flat()
 }
 
-/** @throws AppError for namespaces that are not there */
+/** @throws AppError if `missing` is not empty */
 export function refuseNamespaces(missing: readonly string[]): void {
   if (missing.length > 0)
     throw new AppError(refusal(`Namespace not found: ${quoted(missing)}. Check the spelling.`))
@@ -77,7 +80,7 @@ function isPolicy({ kind }: KubeObject): boolean {
   return kind === 'ValidatingAdmissionPolicy' || kind === 'MutatingAdmissionPolicy'
 }
 
-/** What decides itself, and namespaces, whose labels do. */
+/** Namespaces count because selectors match on their labels. */
 function isTried({ kind, apiVersion }: KubeObject): boolean {
   return (
     /^(?:Validating|Mutating)(?:AdmissionPolicy(?:Binding)?|WebhookConfiguration)$/.test(kind) ||

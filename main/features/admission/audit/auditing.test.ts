@@ -60,7 +60,7 @@ const configMap: KubeObject = {
 }
 const namespace: KubeObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
 
-/** A clock on which a second takes a few milliseconds. */
+/** Runs 100 times faster than real time. */
 const hurried: Clock = {
   ...systemClock,
   elapsed: () => performance.now() * 100,
@@ -73,13 +73,13 @@ afterEach(() => {
 })
 
 interface Audited {
-  /** Kinds that are never answered. */
+  /** Kinds whose watches never sync. */
   readonly unread?: readonly string[]
   readonly clock?: Clock
   readonly onChange?: (auditing: Auditing) => void
 }
 
-/** An audit of a cluster with these objects. */
+/** Runs an audit against a fake cluster with these objects. */
 async function audited(objects: readonly KubeObject[], over: Audited = {}): Promise<Auditing> {
   const { unread = [], clock = hurried, onChange = () => undefined } = over
   const of = (resource: string): readonly KubeObject[] => {
@@ -144,7 +144,7 @@ const many = (count: number): readonly KubeObject[] =>
     metadata: { name: 'x', namespace: 'a', uid: `${at}` },
   }))
 
-/** Takes some milliseconds for each object. */
+/** Takes a few milliseconds per object. */
 const slow: KubeObject = {
   ...policy,
   spec: {

@@ -36,13 +36,12 @@ export interface AuditingSetup {
   readonly owners?: OwnerIndex
 }
 
-/** Objects of one page, which is also what a thread is given at once. */
+/** Objects per list page, and the largest batch sent to the worker. */
 const pageSize = 250
-/** Milliseconds that a page may take to be gone through. */
 const pageLimit = 30_000
-/** Milliseconds that the batch under way has to end when the run is cancelled, before it is left out. */
+/** How long the current batch may continue after cancellation before it is discarded. */
 const cancelGrace = 400
-/** Milliseconds that a batch shall take: a longer one is followed by half as many objects, a short one by twice. */
+/** Target batch duration. The batch size halves above `max` and doubles below `min`. */
 const batchTime = { least: 100, most: 300 }
 const countsAtOnce = 4
 
@@ -53,19 +52,19 @@ type Page = Awaited<ReturnType<ApiClient['list']>>
 
 let audits = 0
 
-/** One audit, from the policies to the last object. Ends with `close`. */
+/** Runs one audit and keeps its results until `close` is called. */
 export class Auditing {
   readonly run = `audit-${++audits}`
   readonly #world: string
   readonly #setup: AuditingSetup
   readonly #request: AuditRequest
-  /** It holds what was found, so it stays until the audit is closed, however long nothing is asked of it. */
+  /** The worker stores the findings, so it must not exit when idle. */
   readonly #thread = new AdmissionWorker({ idleAfter: null })
-  /** Ends what is read of the cluster. */
+  /** Aborts cluster reads. */
   readonly #stopping = new AbortController()
-  /** Ends the batch under way; what was found before stays with the thread. */
+  /** Aborts the current batch. Earlier findings remain in the worker. */
   readonly #closing = new AbortController()
-  /** The thread that holds what was found: one that is made anew holds nothing. */
+  /** Generation of the worker that has the findings. They are lost if the worker restarts. */
   #heldBy: number | null = null
   #batchSize = pageSize
   readonly #began: number
@@ -147,10 +146,9 @@ export class Auditing {
     return { impact: maskTexts(impact, [...this.#feed.heldSecrets(), ...written]), skipsSecrets, resources }
   }
 
-  /** Ends the run; what was found stays. */
+  /** Stops the audit and keeps the findings so far. */
   cancel(): void {
     this.#stopping.abort()
-    // A batch that takes long is not waited for.
     this.#setup.clock.after(cancelGrace, () => {
       if (this.#state === 'reading' || this.#state === 'running') this.#closing.abort()
     })
@@ -158,7 +156,7 @@ export class Auditing {
 
   /**
    * @param engines replaces the audit's own engine results, for example to add reported ones
-   * @throws AppError before there is anything to hand out
+   * @throws AppError if no results are available
    */
   async file(
     format: 'csv' | 'json' | 'sarif',
@@ -292,7 +290,7 @@ export class Auditing {
     await this.#beginRun()
   }
 
-  /** @throws AppError, and the run is invalid, where nothing can come of what was asked for */
+  /** Marks the audit invalid and throws if a policy or namespace is missing, or the draft is unusable. */
   async #refuseUnknown(): Promise<void> {
     const { policies = null, namespaces } = this.#request
     const known = policyKinds.map(kind => this.#feed.known(allOf(kind)))
@@ -309,7 +307,7 @@ export class Auditing {
     refuseNamespaces(missing)
   }
 
-  /** @throws AppError with its place kept where the draft cannot be read */
+  /** @throws AppError if the draft is malformed, after recording the error position */
   async #readDraft(): Promise<void> {
     const { draft } = this.#request
     if (draft === undefined) return
@@ -349,7 +347,7 @@ export class Auditing {
       if (review === undefined && !groupVersion.includes('metrics.')) this.#addGap(error)
   }
 
-  /** Repeats a step until all that it asks for is known, or will not be. */
+  /** Repeats `step` until all its dependencies have loaded or are known to be unavailable. */
   async #settled(step: (isFinal: boolean) => Promise<AuditProgress>): Promise<void> {
     const until = this.#setup.clock.elapsed() + readLimit
     for (let isFinal = false; ; ) {
@@ -364,7 +362,7 @@ export class Auditing {
         return
       }
       isFinal = !(await this.#fulfilled(until))
-      // All is read that will be, and the step still waits: nobody answers what it asked.
+      // If loading has finished and only authorization checks remain, waiting longer cannot help.
       isFinal ||= this.#feed.progress.done === this.#feed.progress.wanted && !this.#hasNews(progress)
     }
   }
@@ -373,7 +371,7 @@ export class Auditing {
     return progress.asked.some(wish => wish.type !== 'authorization')
   }
 
-  /** Waits until all wishes are fulfilled; false when that takes too long. */
+  /** Returns false if the dependencies have not loaded by the deadline. */
   async #fulfilled(until: number): Promise<boolean> {
     const { clock } = this.#setup
     while (this.#feed.progress.done < this.#feed.progress.wanted) {
@@ -404,11 +402,11 @@ export class Auditing {
 
   #scopesOf({ namespaced }: ResourceInfo): readonly string[] {
     if (namespaced) return this.#namespaces
-    // What is in no namespace is left out where some are chosen.
+    // Skip cluster-scoped resources when specific namespaces are selected.
     return this.#namespaces[0] === '' ? [''] : []
   }
 
-  /** How many objects there are to go through, as far as servers tell. */
+  /** Estimates the total number of objects from the lists' remaining item counts. */
   async #countAll(): Promise<void> {
     const waiting = (this.#progress?.resources ?? []).flatMap(info =>
       this.#scopesOf(info).map(namespace => ({ info, namespace })),
@@ -417,7 +415,7 @@ export class Auditing {
     const count = async (): Promise<void> => {
       for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
         const { info, namespace } = next
-        // What cannot be counted cannot be read either, and is told then.
+        // Ignore errors here. They are reported when the objects are listed.
         const list = await this.#setup.api.list(info, { namespace, limit: 1, signal }).catch(tolerate)
         this.#wanted += list === null ? 0 : list.items.length + (list.remaining ?? 0)
       }
@@ -431,14 +429,14 @@ export class Auditing {
       while (reading !== null) {
         const page: Page | null = await reading
         if (page === null) break
-        // The next page is read while this one is gone through.
+        // Prefetch the next page while this one is evaluated.
         reading = page.continue === '' ? null : this.#readPage(info, namespace, page.continue)
         await this.#goThrough(page.items)
       }
     }
   }
 
-  /** In batches that leave the thread free to be told of a cancellation several times a second. */
+  /** Uses small batches so that cancellation is checked several times per second. */
   async #goThrough(objects: readonly KubeObject[]): Promise<void> {
     const { clock, onChange, opa } = this.#setup
     for (let at = 0; at < objects.length; ) {
@@ -466,7 +464,7 @@ export class Auditing {
     else if (took < batchTime.least) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
   }
 
-  /** Null where it may not be read, which is told. */
+  /** Records a gap and returns null if the page cannot be read. */
   #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
     const { signal } = this.#stopping
     const reading = this.#setup.api
@@ -478,7 +476,7 @@ export class Auditing {
         else this.#addGap(error.body)
         return null
       })
-    // Nobody may be left to wait for it.
+    // Avoid an unhandled rejection if a prefetched page is never awaited.
     reading.catch(() => undefined)
     return reading
   }

@@ -5,7 +5,7 @@ export type Draft =
   | { readonly type: 'draft'; readonly objects: readonly KubeObject[] }
   | Extract<Manifest, { type: 'invalid' }>
 
-/** The objects of a draft. Each has to say what it is and have a name. */
+/** Converts a manifest to a draft. Every object must have an apiVersion, kind and name. */
 export function draftOf(manifest: Manifest): Draft {
   if (manifest.type === 'invalid') return manifest
   const objects: KubeObject[] = []
@@ -32,7 +32,7 @@ export function draftOf(manifest: Manifest): Draft {
   }
 }
 
-/** What a cluster wrote into an object would make it pass for the one that is there. */
+/** Strips server-set metadata, so that the draft is not mistaken for the stored object. */
 export function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
   const {
     uid: _uid,
@@ -44,7 +44,7 @@ export function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
   return { ...object, metadata } as unknown as KubeObject
 }
 
-/** Bindings for policies of a draft that none names, so that there is something to try. */
+/** Creates a binding for each unbound draft policy, so that it can be evaluated. */
 export function missingBindings(
   draft: readonly KubeObject[],
   bindings: readonly KubeObject[],

@@ -6,16 +6,15 @@ import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
 import type { AuditGroup, AuditTotals, EngineAudit, ObjectChange } from '#shared/policy/audit/types.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
-/** What an audit is begun with. */
 export interface AuditSetup {
-  /** Minor of the server's release. */
+  /** Kubernetes minor version of the API server. */
   readonly minor: number
   /** Milliseconds since the epoch. */
   readonly now: number
   readonly user: Subject
-  /** Names of policies; null: all. */
+  /** Policy names, or null for all policies. */
   readonly policies: readonly string[] | null
-  /** Objects of a draft; null where nothing is tried. */
+  /** Null if the audit has no draft. */
   readonly draft: readonly KubeObject[] | null
   /** Set to compare the cluster before and after planned writes. */
   readonly review?: Review
@@ -40,27 +39,28 @@ export interface RegoAnswers {
   readonly isFinal: boolean
 }
 
-/** How an audit stands. */
 export interface AuditProgress {
-  /** What it asked its world for; where some of it was not known, what was handed over has to be again. */
+  /** Cluster state that the evaluation read. If any was not loaded yet, the batch must be sent again. */
   readonly asked: readonly Dependency[]
   readonly isWaiting: boolean
-  /** Resources whose objects it is about. */
+  /** The resources to audit. */
   readonly resources: readonly ResourceInfo[]
-  /** Those of `resources` that only engine policies match, as `group/resource`. */
+  /** The subset of `resources` matched only by engine policies, as `group/resource`. */
   readonly engineResources: readonly string[]
   readonly policies: number
   /** Null if the cluster has no policy engine. */
   readonly engines: EngineAudit | null
   /** The names of all engine policies and constraints. */
   readonly engineNames: readonly string[]
-  /** If not empty, nothing was counted, and the objects must be sent again with the answers. */
+  /**
+   * Pending Rego queries. If there are any, the batch was not counted and must be resent with their results.
+   */
   readonly queries: readonly RegoBatch[]
   readonly totals: AuditTotals
   readonly groups: readonly AuditGroup[]
   readonly otherGroups: number
   /** Empty without a review. */
   readonly impact: readonly ImpactGroup[]
-  /** A review does not list Secrets, although a rule matches them. */
+  /** True if a rule matches Secrets, which a review never lists. */
   readonly skipsSecrets: boolean
 }

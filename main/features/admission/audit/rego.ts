@@ -2,10 +2,10 @@ import type { Opa } from '#main/platform/opa/opa.ts'
 import type { RegoAnswer } from '#shared/admission/engines/model.ts'
 import type { RegoAnswers, RegoBatch } from './messages.ts'
 
-/** A change of the inventory between two rounds produces new queries. */
+/** Limits retries, since an inventory change between rounds produces new queries. */
 const maxRounds = 3
 
-/** Repeats an evaluation until opa has answered all of its Rego queries. */
+/** Repeats an evaluation until OPA has resolved all of its Rego queries. */
 export async function withRego(
   opa: Pick<Opa, 'evaluate'>,
   signal: AbortSignal,

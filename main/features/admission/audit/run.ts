@@ -26,7 +26,6 @@ import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineTally } from './engineTally.ts'
 import type { AuditProgress, AuditSetup, ObjectId, RegoAnswers, RegoBatch } from './messages.ts'
 
-/** Groups that a view can show. */
 const mostShown = 100
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
@@ -42,7 +41,7 @@ interface Side {
 
 const resourceName = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
 
-/** An audit in its thread: objects come in batches, findings are counted and kept. */
+/** The worker side of an audit: evaluates batches of objects and accumulates the findings. */
 export class AuditRun {
   readonly #setup: AuditSetup
   readonly #facts: ClusterStateStore
@@ -50,7 +49,7 @@ export class AuditRun {
   readonly #compiled = new CompiledPolicies()
   readonly #tally = new AuditTally()
   readonly #engines = new EngineTally()
-  /** The findings that both tallies keep, in the order in which they were found. */
+  /** Findings from both tallies, in discovery order. */
   readonly #findings: AuditFinding[] = []
   readonly #impact = new ImpactTally()
   readonly #byKind = new Map<string, ResourceInfo>()
@@ -60,14 +59,14 @@ export class AuditRun {
   #policies = 0
   #skipsSecrets = false
 
-  /** @param isCancelled whether nobody waits for the batch under way any more, of which nothing is counted then */
+  /** @param isCancelled returns true if the current batch was canceled, in which case it is not counted */
   constructor(setup: AuditSetup, facts: ClusterStateStore, isCancelled: () => boolean = () => false) {
     this.#setup = setup
     this.#facts = facts
     this.#isCancelled = isCancelled
   }
 
-  /** Looks at the policies: which there are, and of what objects. */
+  /** Reads the policies and determines which resources they match. */
   begin(): AuditProgress {
     const { world, asked } = this.#world()
     const { review } = this.#setup
@@ -89,7 +88,7 @@ export class AuditRun {
     const rules = sides.flatMap(({ engines }) => engines.rules)
     const added = engineRuleResources(world, rules).filter(info => !byName.has(resourceName(info)))
     for (const info of added) byName.set(resourceName(info), info)
-    // Listing Secrets raises alerts in many clusters, so a review never does it unasked.
+    // Listing Secrets raises alerts in many clusters, so reviews skip them.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
     this.#resources = [...byName.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
     this.#engineResources = added.map(resourceName)
@@ -99,8 +98,8 @@ export class AuditRun {
   }
 
   /**
-   * Evaluates a batch. If cluster state or Rego answers are missing, nothing is counted and the batch must be sent
-   * again, unless they will never arrive.
+   * Evaluates a batch. If cluster state or Rego results are still pending, nothing is counted and the batch
+   * must be sent again.
    */
   take(
     objects: readonly KubeObject[],
@@ -206,13 +205,13 @@ export class AuditRun {
   #world(): ReturnType<ClusterStateStore['world']> {
     const { minor, now, user } = this.#setup
     const { world, asked } = this.#facts.world({ minor, now, assumeWebhooks: 'unknown' })
-    // Whom an audit goes by may do anything, which no review has to say.
+    // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: World['authorize'] = question =>
       question.subject === user ? { decision: 'allow', reason: '' } : world.authorize(question)
     return { world: { ...world, authorize }, asked }
   }
 
-  /** The cluster as it is, and with a draft or review also the cluster after the changes. */
+  /** Returns the current cluster state and, for a draft or review, the state after the changes. */
   #sides(
     world: World,
     rego: (query: RegoQuery) => RegoAnswer | undefined,
@@ -249,7 +248,7 @@ export class AuditRun {
     ]
   }
 
-  /** Configurations of the draft, by name. */
+  /** Names of the webhook configurations in the draft or review. */
   get #webhooks(): ReadonlySet<string> {
     if (this.#setup.review !== undefined) return new Set(this.#setup.review.webhooks)
     const own = (this.#setup.draft ?? []).filter(({ kind }) => kind.endsWith('WebhookConfiguration'))

@@ -1,11 +1,10 @@
-/** Waiting for an audit's inputs, and the gaps that remain if they do not arrive. */
+/** Helpers for waiting on an audit's inputs and reporting those that fail to load. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { gapOf, type Known } from '#shared/kube/index.ts'
 
-/** The time limit for loading an input, in milliseconds. */
 export const readLimit = 20_000
 
 /** Waits for API discovery. @throws AppError */
@@ -26,7 +25,7 @@ export async function discovered({ discovery }: ApiClient, clock: Clock, signal:
   }
 }
 
-/** Why some objects of the kind are unknown. Null if all are loaded. */
+/** Returns the reason the list is incomplete, or null if it is fully loaded. */
 export function gapIn(kind: string, known: Known): AppErrorBody | null {
   if (known.state === 'loading') return { kind: 'unreachable', message: `Timed out loading ${kind}.` }
   return gapOf(known)

@@ -1,4 +1,4 @@
-/** Causes in RBAC and the built-in admission plugins. Most of their messages do not name the namespace. */
+/** Resolves denials from RBAC and built-in admission plugins. Most of these messages omit the namespace. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'

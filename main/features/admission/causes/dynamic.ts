@@ -1,4 +1,4 @@
-/** Causes in admission policies and webhooks. */
+/** Resolves denials from admission policies and webhooks. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
@@ -88,7 +88,10 @@ export function webhookCause(denial: Denial, sources: Sources): DenialCause {
   return lookupResult(`Webhook ${denial.who.webhook}`, lists, targets)
 }
 
-/** The API server ends a write after 34 s. Mutating webhooks run in sequence, so four default timeouts exceed that. */
+/**
+ * The API server times out a write after 34 s. Mutating webhooks run in sequence, so four default timeouts
+ * exceed that.
+ */
 export function timeoutCause(sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
   const long = webhooks.filter(({ timeout }) => timeout > 10)

@@ -1,4 +1,4 @@
-/** Causes in Kyverno's and Gatekeeper's policies. */
+/** Resolves denials from Kyverno and Gatekeeper policies. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'

@@ -1,4 +1,4 @@
-/** Leads from the text of an error to the policy, webhook, quota or other object that caused it. */
+/** Maps error text to the policy, webhook, quota or other object that caused it. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import { engineRuleKind } from '#shared/admission/trace/attribution.ts'

@@ -8,7 +8,10 @@ export type RunBatched = <J extends FindingJob>(
 
 export const batchSize = 50
 
-/** Sends the jobs of one turn together, because each round trip waits for a busy main thread. They must share a state key. */
+/**
+ * Batches the jobs queued in one event loop turn, because round trips are slow when the main thread is busy.
+ * All jobs must use the same state key.
+ */
 export function batched(
   thread: AdmissionWorker,
   options: { readonly signal: AbortSignal; readonly limit?: number },
@@ -28,7 +31,7 @@ export function batched(
     if (waiting.length >= batchSize) waiting = []
     const index = waiting.push(work) - 1
     if (index === 0) answers = send(waiting, work.world)
-    // One slow job fails its whole batch, so each is then repeated alone.
+    // One slow job fails its whole batch, so retry each job individually.
     return answers.then(
       all => all[index],
       () => thread.run(work, options),

@@ -10,7 +10,7 @@ export function linked({ kind, ref }: FindingObject): LinkedObject {
   return { kind, namespace: ref.namespace, name: ref.name, ref }
 }
 
-/** The failures of one object share an ID, and so make one problem. */
+/** Failures of the same object share an ID, so they are merged into one problem. */
 export function failureOf(object: FindingObject, finding: Finding | undefined): Failure {
   const { id = '', title = '', evidence = [], key, fix } = finding ?? {}
   return {
@@ -38,7 +38,7 @@ export function isReached({ namespaces, clusterScopedKinds }: Reach): boolean {
   return namespaces?.length !== 0 || clusterScopedKinds
 }
 
-/** Null for all namespaces, and if they are unknown. */
+/** Returns null if all namespaces are affected or the namespaces are unknown. */
 export function scopeOf({ namespacedKinds, everyNamespace, namespaces }: Reach): readonly string[] | null {
   return namespacedKinds ? (everyNamespace ? null : namespaces) : []
 }

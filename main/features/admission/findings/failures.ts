@@ -1,4 +1,4 @@
-/** Separates the findings that are failures now from risks, and states the effect of each. */
+/** Classifies findings as active failures or risks, and describes the effect of each failure. */
 import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { FailureReport } from '#shared/ipc/index.ts'
@@ -9,7 +9,7 @@ import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
 import { doubtfulWebhooks, webhookFailures } from './webhookFailures.ts'
 
-/** With high severity, the API server cannot evaluate the policy. */
+/** At high severity, these findings mean that the API server cannot evaluate the policy. */
 const policyErrors =
   /^(parameter-(missing|kind-not-served|invalid)|expression-(invalid|fails)|mutation-(atomic|panics-server|equivalent-version))$/
 const inactivePolicies = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/

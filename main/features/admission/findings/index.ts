@@ -1,7 +1,7 @@
 /**
- * The findings of a context, live: the checks of shared/policy/findings over what is watched, with
- * what is read beside it in the background (measures, warnings, serving certificates, trials of
- * expressions), all of which ends with the stream. Expressions are compiled and run in a thread.
+ * Live admission findings for a context. Runs the checks on watched objects and on data loaded in the
+ * background: metrics, warnings, serving certificates and sample evaluations. Closing the stream stops all
+ * background work.
  */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
@@ -24,15 +24,15 @@ export interface FindingsStream {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
-  /** Where expressions of the cluster are compiled and run. */
+  /** Compiles and evaluates the cluster's CEL expressions. */
   readonly thread: AdmissionWorker
   readonly notify: () => void
   readonly decode: (caBundle: string) => CertificateBundle
-  /** What of the sources may be believed, as of a dump. */
+  /** Flags sources that may be incomplete, such as those of a snapshot. */
   readonly told: (sources: Sources) => Sources
-  /** Open contexts of which somebody asked to read Secrets; forgotten when they are closed. */
+  /** Open contexts in which the user has allowed reading Secrets. */
   readonly mayReadSecrets: WeakSet<ApiClient>
-  /** The same of those in which servers of webhooks may be asked for their certificates. */
+  /** Open contexts in which the user has allowed probing webhook certificates. */
   readonly mayAskServers: WeakSet<ApiClient>
   readonly openPort: OpenPort
 }
@@ -42,7 +42,7 @@ export interface FindingsWanted {
   readonly asksServers?: boolean | undefined
 }
 
-/** Many checks look at everything: milliseconds that changes are gathered before they do so again. */
+/** Many checks scan all objects, so changes are debounced. */
 const gatherFor = 300
 
 export function openFindings(

@@ -4,7 +4,7 @@ import type { ExpressionTexts, SeenExpressions } from '#shared/policy/findings/e
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
 
-/** What findings ask of a computing thread: whatever compiles or runs expressions of a cluster. */
+/** Worker jobs that compile or evaluate CEL expressions for the findings checks. */
 export type FindingJob =
   | { readonly type: 'compile'; readonly texts: ExpressionTexts; readonly minor: number }
   | {
@@ -17,11 +17,11 @@ export type FindingJob =
       readonly type: 'try'
       readonly texts: ExpressionTexts
       readonly minor: number
-      /** The policy or webhook; its field is what stands before those of expressions. */
+      /** The policy or webhook. Its `field` is the prefix of each expression's field path. */
       readonly owner: FindingObject
       readonly matchers: TrialSubject['matchers']
       readonly params: unknown
-      /** Kinds whose objects the world was told; namespaces are told with them. */
+      /** Kinds whose sample objects were sent to the worker, along with their namespaces. */
       readonly samples: readonly Sample[]
     }
 
@@ -31,17 +31,17 @@ export interface Sample {
   readonly namespace: string
 }
 
-/** Objects of one kind that expressions are tried on. */
+/** Maximum number of objects of each kind that expressions are evaluated against. */
 export const objectsOfKind = 50
 
-/** All objects of a kind, as a world is told them for trials. */
+/** Returns the query under which a kind's sample objects are stored in the cluster state. */
 export function allOfKind({ group, version, kind }: ResourceInfo, namespace = ''): WantedObjects {
   return { group, version, kind, namespace, name: '' }
 }
 
 export interface Tried {
   readonly trials: readonly Trial[]
-  /** Objects that were not tried because their namespaces are not known. */
+  /** Number of objects skipped because their namespace is unknown. */
   readonly leftAside: number
 }
 

@@ -26,7 +26,7 @@ export type Checked = Pick<
   'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
 > & { readonly scene: Scene }
 
-/** @param around without it, only webhooks and native policies are checked, and only their configuration */
+/** @param background if omitted, only the configuration of webhooks and native policies is checked */
 export function* findingSteps(told: Sources, setup: FindingsSetup, around?: Surroundings): Steps<Checked> {
   const { sources, loading } = counted(told)
   const isWhole = around !== undefined
@@ -78,10 +78,10 @@ export function* findingSteps(told: Sources, setup: FindingsSetup, around?: Surr
   }
 }
 
-/** What is not looked at is not known, and yields no finding. */
+/** Skipped kinds are treated as still loading, so they produce no findings. */
 const notAskedFor: Known = { state: 'loading' }
 
-/** The sources, with how many of their answers are still to come. */
+/** Wraps `sources` to count the reads that are still loading. */
 function counted(sources: Sources): { readonly sources: Sources; readonly loading: () => number } {
   let loading = 0
   const count = (known: Known): Known => {
@@ -98,7 +98,6 @@ function counted(sources: Sources): { readonly sources: Sources; readonly loadin
   }
 }
 
-/** What cannot be told fills no more than a screen or two. */
 const mostNotes = 100
 
 function enginesIn(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {

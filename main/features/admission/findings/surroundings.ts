@@ -14,7 +14,7 @@ const serversNotAsked =
 const notLookedAt =
   'Serving certificates were not checked. The check requires reading Secrets, or a TLS handshake with each webhook over a port forward.'
 
-/** The inputs of the checks besides watched objects. Certificates are read only with the user's consent. */
+/** Loads the check inputs that are not watched. Certificates are read only with the user's consent. */
 export class Surroundings {
   readonly calls: ObservedCalls
   readonly trials: Trials
@@ -39,13 +39,13 @@ export class Surroundings {
     this.#serving ??= new ServingCertificates(this.#api, this.#clock, this.#changed)
   }
 
-  /** Starts the TLS handshakes, or repeats them. */
+  /** Starts or restarts the TLS handshakes. */
   shakeHands(openPort: OpenPort): void {
     this.#presented?.close()
     this.#presented = new PresentedCertificates(this.#api, openPort, this.#clock, this.#changed)
   }
 
-  /** Takes over what is there now, and begins to read what that needs. */
+  /** Starts loading the data needed for the current webhooks and policies. */
   look(scene: Scene): void {
     const { webhooks } = scene.webhooks
     this.#serving?.look(webhooks, ({ webhook }) =>
@@ -61,7 +61,7 @@ export class Surroundings {
   serving(entry: WebhookEntry): ServingCertificate {
     const presented = this.#presented?.of(entry)
     if (presented?.state === 'known') return presented
-    // Its Secret may still tell what the server did not.
+    // Fall back to the certificate in the Secret.
     const stored = this.#serving?.of(entry)
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notAsked' })
   }

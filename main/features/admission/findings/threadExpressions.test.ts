@@ -16,7 +16,7 @@ type Probe = Parameters<ThreadExpressions['holds']>[1]
 const webhook = (...expressions: readonly string[]): Webhook =>
   ({ matchConditions: expressions.map(expression => ({ name: 'c', expression })) }) as unknown as Webhook
 
-/** Resolves when nothing is pending any more. */
+/** `idle` resolves when no jobs are pending. */
 function settled(): { readonly expressions: ThreadExpressions; readonly all: Promise<void> } {
   const all = Promise.withResolvers<void>()
   const expressions = new ThreadExpressions(thread, () => {

@@ -15,16 +15,15 @@ import type { FindingAnswers, FindingJob } from './messages.ts'
 type Policy = Parameters<typeof textsOfPolicy>[0]
 type Webhook = Parameters<typeof textsOfWebhook>[0]
 
-/** How many policies, webhooks and probes are kept. */
 const kept = 20_000
-/** Milliseconds between two words of what is known, while more is to come. */
+/** Minimum interval between change notifications while jobs are pending. */
 const tellEvery = 2000
 const world = 'expressions'
 const nothing: SeenExpressions = { expressions: [], tooLong: [] }
 
 /**
- * Expressions as a thread compiles and asks them: they are a cluster's, and may take long. What is asked
- * for the first time is not known yet; `changed` is called when it is.
+ * Compiles and evaluates expressions in a worker, since cluster-supplied CEL can be slow. On a cache miss,
+ * methods return an empty result and `onChange` is called when the real one is ready.
  */
 export class ThreadExpressions implements Expressions {
   readonly #send: RunBatched
@@ -33,7 +32,6 @@ export class ThreadExpressions implements Expressions {
   readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
   readonly #held = new LRUCache<string, boolean>({ max: kept })
   readonly #asked = new Set<string>()
-  /** The number of finished jobs. */
   answered = 0
   #fault: unknown = null
   #toldAt = performance.now()
@@ -43,7 +41,7 @@ export class ThreadExpressions implements Expressions {
     this.#changed = changed
   }
 
-  /** What is not known yet. */
+  /** The number of jobs in flight. */
   get pending(): number {
     return this.#asked.size
   }
@@ -58,7 +56,7 @@ export class ThreadExpressions implements Expressions {
 
   holds(webhook: Webhook, probe: Probe, minor: number): boolean {
     const texts = textsOfWebhook(webhook)
-    // Of what cannot be told it is not told that it is called.
+    // Treat an unknown result as no match.
     return this.#answer(this.#held, { type: 'holds', texts, minor, probe }, () => false) ?? false
   }
 
@@ -75,7 +73,7 @@ export class ThreadExpressions implements Expressions {
     return this.#answer(this.#seen, { type: 'compile', texts, minor }, givenUp) ?? nothing
   }
 
-  /** The answer where it is known; else it is asked for, once. */
+  /** Returns the cached result. On a miss, starts the job unless it is already running. */
   #answer<J extends FindingJob>(
     known: LRUCache<string, FindingAnswers[J['type']]>,
     job: J,
@@ -100,7 +98,7 @@ export class ThreadExpressions implements Expressions {
       known.set(key, answer as FindingAnswers[J['type']])
     } catch (error) {
       if (isCancelled(error)) return
-      // What takes too long or too much is not asked again.
+      // Cache a fallback so that jobs that exceed the time or memory limit are not retried.
       if (isAppError(error)) known.set(key, givenUp())
       else this.#fault = error
     }

@@ -16,17 +16,17 @@ import type { StateUpdate } from '../trace/messages.ts'
 import { batched, batchSize, type RunBatched } from './batches.ts'
 import { allOfKind, objectsOfKind, type Sample, type Tried } from './messages.ts'
 
-/** Namespaces that are read; what is in others is not tried where expressions read its namespace. */
+/** Expressions that read `namespaceObject` are skipped for objects in namespaces beyond this limit. */
 const mostNamespaces = 1000
-/** Kinds of one policy or webhook whose objects are listed. */
+/** Maximum number of kinds sampled for each policy or webhook. */
 const kindsOfSubject = 4
 const maxSampledNamespaces = 3
 const maxLists = 100
-/** Bindings of one policy that are tried, each with one parameter. */
+/** Each sampled binding is evaluated with one parameter object. */
 const bindingsOfPolicy = 3
-/** Milliseconds after which the thread is ended in the middle of an expression; it gives up far earlier itself. */
+/** Hard limit after which the worker is terminated. Its own time limits normally apply first. */
 const longest = 10_000
-/** One list of sample objects is read again this often, within the request budget. */
+/** One sample list is refreshed per interval, subject to the request budget. */
 const refreshMs = 120_000
 
 interface Outcome extends Tried {
@@ -48,8 +48,8 @@ interface Work {
 }
 
 /**
- * Tries the expressions of policies that are in force, and the match conditions of webhooks, on a few
- * existing objects, in a thread: each once, and again after a while.
+ * Evaluates the expressions of bound policies and the match conditions of webhooks against a sample of
+ * existing objects. Runs in a worker and refreshes the samples periodically.
  */
 export class Trials {
   readonly #api: ApiClient
@@ -61,7 +61,7 @@ export class Trials {
   readonly #ended = new AbortController()
   readonly #results = new Map<string, Outcome>()
   readonly #lists = new Map<string, Promise<readonly KubeObject[]>>()
-  /** By reference and resourceVersion. */
+  /** Keyed by object reference and resourceVersion. */
   readonly #params = new LRUCache<string, Promise<KubeObject>>({ max: 1000 })
   #timer: Timer
   #told = new Map<string, readonly KubeObject[]>()
@@ -79,7 +79,7 @@ export class Trials {
     this.#timer = this.#refreshLater()
   }
 
-  /** Takes over what is to be tried now, and goes on in the background. */
+  /** Replaces the task list and processes it in the background. */
   look(scene: Scene): void {
     this.#wanted = workOf(scene)
     const keys = new Set(this.#wanted.map(({ key }) => key))
@@ -98,7 +98,7 @@ export class Trials {
     }
   }
 
-  /** What was not tried, in sentences. */
+  /** User-facing notes about skipped evaluations. */
   get notes(): readonly string[] {
     const all = [...this.#results.values()]
     const leftAside = all.reduce((sum, each) => sum + each.leftAside, 0)
@@ -153,7 +153,7 @@ export class Trials {
     this.#isRunning = false
   }
 
-  /** Null where it was given up. */
+  /** Returns null if the worker timed out or failed. */
   async #try(work: Work): Promise<Tried | null> {
     const params = await this.#parameter(work)
     if (params === undefined) return none
@@ -171,10 +171,10 @@ export class Trials {
     }
   }
 
-  /** Undefined where the parameter is not known, so that nothing can be tried. */
+  /** Returns null if the task has no parameter, or undefined if the parameter cannot be loaded. */
   async #parameter({ param, paramKey }: Work): Promise<KubeObject | null | undefined> {
     if (param === null) return null
-    // Values of Secrets are not read for this.
+    // Never read Secret values in the background.
     if (param.resource.resource === 'secrets') return undefined
     try {
       const object = this.#params.get(paramKey) ?? this.#api.get(param, this.#ended.signal)
@@ -191,7 +191,7 @@ export class Trials {
     return info === null ? Promise.resolve([]) : this.#list({ info, namespace: '' }, mostNamespaces)
   }
 
-  /** Objects of a kind; none where they may not be listed. */
+  /** Returns the cached sample objects, or an empty list if they cannot be listed. */
   #list(sample: Sample, limit = objectsOfKind): Promise<readonly KubeObject[]> {
     const key = keyOf(sample)
     const known = this.#lists.get(key)
@@ -211,7 +211,7 @@ export class Trials {
     }
   }
 
-  /** What of the lists the thread does not know yet. */
+  /** Returns updates for the lists that the worker has not received yet. */
   #news(lists: ReadonlyMap<string, readonly KubeObject[]>, generation: number): readonly StateUpdate[] {
     if (generation !== this.#toldGeneration) this.#told = new Map()
     this.#toldGeneration = generation
@@ -296,7 +296,7 @@ function workOf(scene: Scene): readonly Work[] {
   return [...policies, ...webhooks]
 }
 
-/** The first parameter; null where expressions have none, undefined where it is not there. */
+/** Returns the binding's first parameter: null if the policy takes none, undefined if it is missing. */
 function paramOf({ policy }: PolicyEntry, { params }: BindingEntry): ObjectRef | null | undefined {
   if (policy.paramKind === null || params.type === 'null') return null
   return params.type === 'resolved' ? params.found[0] : undefined
@@ -304,7 +304,7 @@ function paramOf({ policy }: PolicyEntry, { params }: BindingEntry): ObjectRef |
 
 type Rules = PolicyEntry['policy']['match']['rules']
 
-// Wildcards would list everything; Secrets are not read for this.
+// Returns a limited number of matching kinds, since wildcards match everything. Skips Secrets.
 function kindsOf(rules: Rules, resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const found = new Set<ResourceInfo>()
   for (const rule of rules) {

@@ -7,14 +7,14 @@ import { ExpressionTrial } from '#shared/policy/findings/trials.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { allOfKind, type FindingAnswers, type FindingJob, objectsOfKind, type Tried } from './messages.ts'
 
-/** Milliseconds after which one expression on one object is given up, and after which no further one is tried. */
+/** Time limit for evaluating one object. */
 const longest = 250
 const longestInAll = 3000
 
 const namespaces: WantedObjects = { group: '', version: 'v1', kind: 'Namespace', namespace: '', name: '' }
 const expressions = new ExpressionCache()
 
-/** Answers in the thread what findings ask. */
+/** Runs a findings job. Called in the worker. */
 export function answerFinding(
   job: FindingJob,
   world: () => ClusterStateStore,
@@ -50,7 +50,7 @@ function tried(job: Extract<FindingJob, { type: 'try' }>, world: ClusterStateSto
 }
 
 function namespaceOf(object: KubeObject, spaces: ReadonlyMap<string, KubeObject>): KubeObject | null {
-  // The server gives a namespace itself.
+  // For a Namespace, the API server passes the object itself as its namespace.
   if (object.kind === 'Namespace' && object.apiVersion === 'v1') return object
   return spaces.get(object.metadata.namespace ?? '') ?? null
 }

@@ -72,7 +72,10 @@ function webhookFailure(
   }
 }
 
-/** Failed calls that the metrics can neither date nor attribute. The webhook may or may not be failing now. */
+/**
+ * Webhooks with failed calls that the metrics cannot tie to a time or to one webhook. Their current status is
+ * unknown.
+ */
 export function doubtfulWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
     const { status, counts, isTotal, reason } = health[index] ?? {}

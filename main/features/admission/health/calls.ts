@@ -15,7 +15,7 @@ type Revision = Pick<CallTarget, 'fingerprint'> & Omit<CallEvidence, 'observatio
 
 const open = new WeakMap<ApiClient, ObservedCalls>()
 
-/** The evidence about the webhook calls of one context. It is collected until its last user releases it. */
+/** Collects evidence about a context's webhook calls. Instances are shared and reference-counted. */
 export class ObservedCalls {
   readonly measures: Measures
   readonly warnings: Warnings
@@ -49,7 +49,7 @@ export class ObservedCalls {
     return { calls, release }
   }
 
-  /** Reads the metrics early if an error names a failed webhook. The error's own age is unknown. */
+  /** Refreshes the metrics early if `error` names a failed webhook, since the error may be outdated. */
   static recheck(api: ApiClient, error: string): void {
     if (failedWebhook(error) !== undefined) open.get(api)?.measures.baseline()
   }

@@ -8,7 +8,7 @@ import { presentedChain } from './handshake.ts'
 let authority: Authority
 let server: TlsServer
 const opened: (Server | Socket)[] = []
-/** What the server saw: names that were called, and bytes after a handshake. */
+/** The SNI names and the number of application bytes that the server received. */
 const seen: { names: (string | false | null)[]; bytes: number } = { names: [], bytes: 0 }
 const signal = new AbortController().signal
 

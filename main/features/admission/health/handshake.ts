@@ -4,17 +4,15 @@ import { connect, type DetailedPeerCertificate } from 'node:tls'
 import { signatureOptions } from '#main/cluster/session/index.ts'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 
-/** Milliseconds that a server has for its part of the handshake. */
 const patience = 10_000
-/** Milliseconds for the last bytes of our part to leave. */
+/** Time allowed for flushing the final handshake bytes. */
 const leaving = 1000
-/** Certificates that are looked at; no server needs as many. */
 const longestChain = 10
 
 /**
- * The certificates that a server presents, its own first, read from a TLS handshake over a stream. Nothing
- * follows the handshake but the word that the connection ends; the stream is destroyed then. The certificates are not checked here.
- * @throws AppError where there was no handshake
+ * Performs a TLS handshake over `stream` and returns the server's unverified certificate chain, leaf first.
+ * Sends no application data, and destroys the stream afterward.
+ * @throws AppError if the handshake fails
  */
 export function presentedChain(
   stream: Duplex,
@@ -23,7 +21,7 @@ export function presentedChain(
 ): Promise<readonly X509Certificate[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly X509Certificate[]>()
   const fail = (error: unknown): void => reject(notPresented(error))
-  // Whatever it presents is wanted, most of all what nobody should trust: no byte is sent to it.
+  // Skip verification so that untrusted certificates can be inspected. No application data is sent.
   const socket = connect({
     ...signatureOptions(),
     socket: stream,
@@ -45,7 +43,7 @@ export function presentedChain(
   return promise.then(
     chain => {
       limit.removeEventListener('abort', abort)
-      // Destroyed at once, the server would not see the handshake complete, and would log an error.
+      // Close gracefully. Otherwise the server would see an incomplete handshake and log an error.
       const timer = setTimeout(destroy, leaving)
       stream.once('close', () => clearTimeout(timer))
       socket.end(destroy)
@@ -61,7 +59,7 @@ export function presentedChain(
 
 function chainOf(leaf: DetailedPeerCertificate): readonly X509Certificate[] {
   const chain: X509Certificate[] = []
-  // A self-signed one names itself as its issuer.
+  // A self-signed certificate is its own issuer, so stop at the first repeat.
   for (let at: DetailedPeerCertificate | undefined = leaf; at?.raw !== undefined; at = at.issuerCertificate) {
     const certificate = new X509Certificate(at.raw)
     if (chain.length >= longestChain || chain.some(one => one.fingerprint256 === certificate.fingerprint256))

@@ -7,9 +7,9 @@ import { type Clock, pause } from '#shared/async/index.ts'
 import { type AppErrorKind, isAppError, isCancelled } from '#shared/errors/index.ts'
 import { Poll } from './poll.ts'
 
-/** Leaves time for the request budget and for one follow-up reading within 70 s. */
+/** Leaves time for request budget delays and one follow-up scrape within 70 s. */
 const intervalMs = 35_000
-/** The delay of the second reading, if the totals contain failures. CLI commands wait for it. */
+/** Delay before a second scrape if the initial totals contain failures. CLI commands wait for it. */
 const confirmMs = 1000
 const maxBaselinesPerInterval = 4
 const maxObservations = 30
@@ -23,13 +23,13 @@ const transient: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
   'throttled',
 ])
 
-/** Reads the API server's metrics periodically, and records the calls between readings. */
+/** Scrapes the API server's metrics periodically and records the webhook calls between scrapes. */
 export class Measures {
   note: MeasuresNote = { state: 'notRead', why: 'Loading metrics…' }
   metrics: AdmissionMetrics | null = null
   /** By series, oldest first. Intervals without calls are omitted. */
   readonly observations = new Map<string, readonly Observation[]>()
-  /** The last reading of each API server process. A load balancer can switch between replicas. */
+  /** The last scrape of each API server process. A load balancer can switch between replicas. */
   readonly #readings = new Map<number, { readonly at: number; readonly metrics: AdmissionMetrics }>()
   readonly #ended = new AbortController()
   readonly #session: ClusterSession
@@ -48,7 +48,7 @@ export class Measures {
     this.#poll = new Poll(session, clock, intervalMs, async () => {
       this.#baselines = 0
       const added = [...(await this.read()).values()]
-      // An interval with both outcomes does not show which came last.
+      // If an interval has both successes and failures, scrape again soon to learn the current state.
       isFollowUp =
         !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
       const isRetry = this.note.state === 'unreadable' && transient.has(this.note.error.kind)
@@ -56,7 +56,7 @@ export class Measures {
     })
   }
 
-  /** Takes a reading now. Returns the new observations by series. */
+  /** Scrapes the metrics now and returns the new observations by series. */
   read(): Promise<ReadonlyMap<string, Observation>> {
     const reading = this.#queue.then(() => this.#read())
     this.#queue = reading
@@ -120,7 +120,10 @@ export class Measures {
   }
 }
 
-/** Reads `/metrics` as it comes in; keeps only what it says of admission. @throws AppError */
+/**
+ * Streams `/metrics` and keeps only the admission series.
+ * @throws AppError
+ */
 export async function readMeasures(session: ClusterSession, signal: AbortSignal): Promise<AdmissionMetrics> {
   const response = await session.request({
     method: 'GET',

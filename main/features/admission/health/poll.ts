@@ -6,7 +6,7 @@ export type Next = 'soon' | 'later'
 
 const soonMillis = 5000
 
-/** Something that is asked again and again while somebody looks; never twice at once. */
+/** Runs a task repeatedly until closed. Runs never overlap. */
 export class Poll {
   readonly #ended = new AbortController()
   readonly #session: ClusterSession
@@ -15,7 +15,10 @@ export class Poll {
   readonly #ask: (signal: AbortSignal) => Promise<Next>
   #timers: readonly Timer[] = []
 
-  /** @param every milliseconds from one answer to the next question. `ask` never rejects but for bugs. */
+  /**
+   * @param intervalMs delay between the end of one run and the start of the next
+   * @param task must handle expected errors itself
+   */
   constructor(
     session: ClusterSession,
     clock: Clock,
@@ -40,7 +43,8 @@ export class Poll {
     if (this.#ended.signal.aborted) return
     const budget = budgetOf(this.#session, this.#clock)
     const delayMs = next === 'soon' ? soonMillis : this.#every
-    // A busy budget must not hide an outage for long. Other requests make up for the skipped turn.
+    // Run anyway if the request budget stays exhausted, so that outages are not hidden. The run is still
+    // charged to the budget.
     const overdue = this.#clock.after(delayMs * 1.6, () => {
       void this.#run()
       budget.spend(1)

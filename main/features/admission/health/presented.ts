@@ -14,16 +14,17 @@ import { describeCertificate, readPem } from '../bundle.ts'
 import { presentedChain } from './handshake.ts'
 import { isTrusted } from './trust.ts'
 
-/** Opens a TCP connection to a port of a pod. @throws AppError also where that is not allowed */
+/**
+ * Opens a TCP connection to a Pod's port.
+ * @throws AppError if the connection fails or is not permitted
+ */
 export type OpenPort = (
   session: ClusterSession,
   place: { readonly namespace: string; readonly pod: string; readonly port: number },
   signal: AbortSignal,
 ) => Promise<Duplex>
 
-/** Milliseconds until a server is asked again. */
 const askAgainAfter = 600_000
-/** Servers that are asked at all, and at once. */
 const mostServers = 100
 const atOnce = 4
 
@@ -32,9 +33,8 @@ type Known =
   | { readonly why: string }
 
 /**
- * Certificates that servers of webhooks present themselves: one pod of each Service is asked by a TLS
- * handshake through a forwarded port, under the name that the API server calls. Only once somebody
- * agreed to it; nothing is sent but the handshake.
+ * Fetches webhook serving certificates with a TLS handshake over a port forward to one Pod of each Service,
+ * using the same server name as the API server. Requires the user's consent. No application data is sent.
  */
 export class PresentedCertificates {
   readonly #api: ApiClient
@@ -53,7 +53,7 @@ export class PresentedCertificates {
     this.#changed = changed
   }
 
-  /** Begins to ask those that were not asked yet, or long ago. */
+  /** Starts probing the Services whose result is missing or expired. */
   look(entries: readonly WebhookEntry[]): void {
     for (const entry of entries) {
       const key = keyOf(entry)
@@ -66,7 +66,6 @@ export class PresentedCertificates {
     this.#askNext()
   }
 
-  /** Servers that have not answered yet. */
   get asking(): number {
     return this.#waiting.size
   }
@@ -85,7 +84,7 @@ export class PresentedCertificates {
     return 'why' in known ? { state: 'unknown', why: known.why } : judged(known, entry)
   }
 
-  /** Which servers could not be asked, and why, in sentences. */
+  /** User-facing notes about failed probes, grouped by reason. */
   get notes(): readonly string[] {
     const services = new Map<string, string[]>()
     for (const [service, { known }] of this.#known)
@@ -133,7 +132,7 @@ export class PresentedCertificates {
     }
   }
 
-  /** A ready pod behind the Service, and the port of it that the webhook's port leads to. */
+  /** Finds a ready Pod behind the Service and resolves the target port. */
   async #placeOf({ path }: WebhookEntry): Promise<{ readonly pod: ObjectRef; readonly port: number }> {
     const { service } = path
     const station = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)

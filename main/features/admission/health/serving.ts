@@ -9,18 +9,16 @@ import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kub
 import { describeCertificate, readPem } from '../bundle.ts'
 import { isTrusted } from './trust.ts'
 
-/** Milliseconds until a Secret is looked at again. */
 const lookAgainAfter = 600_000
-/** Services whose Secrets are looked for; a cluster rarely has as many. */
+/** Clusters rarely have more webhook Services than this. */
 const mostServices = 100
-/** Secrets of one Pod that are looked at. */
 const mostSecrets = 6
 
 const core = { group: '', version: 'v1' }
 const unknown = (why: string): ServingCertificate => ({ state: 'unknown', why })
 const notLooked = unknown('Looking for the webhook’s serving certificate…')
 
-/** A Secret that may hold the serving certificate; of its contents the certificates alone are kept. */
+/** A Secret that may contain the serving certificate. Only its certificates are retained. */
 interface Candidate {
   readonly ref: ObjectRef
   readonly foundBy: string
@@ -30,13 +28,13 @@ interface Candidate {
 interface Known {
   readonly at: number
   readonly candidates: readonly Candidate[]
-  /** Why nothing was found; empty where something was. */
+  /** Why no candidates were found. Empty if there are candidates. */
   readonly why: string
 }
 
 /**
- * Certificates that servers of webhooks present, from the Secrets that their Pods mount or that
- * cert-manager is told to take the bundle from. `PresentedCertificates` asks the servers themselves.
+ * Reads webhook serving certificates from the Secrets that their Pods mount or that cert-manager's
+ * `inject-ca-from` annotation references. See `CertificateProber` for live handshakes.
  */
 export class ServingCertificates {
   readonly #api: ApiClient
@@ -52,7 +50,7 @@ export class ServingCertificates {
     this.#changed = changed
   }
 
-  /** Begins to look for those that are not known yet, or were looked at long ago. */
+  /** Starts a lookup for each Service whose result is missing or expired. */
   look(entries: readonly WebhookEntry[], contentOf: (entry: WebhookEntry) => KubeObject | null): void {
     for (const entry of entries) {
       const key = keyOf(entry)
@@ -65,7 +63,6 @@ export class ServingCertificates {
     }
   }
 
-  /** Services whose Secrets are being read. */
   get asking(): number {
     return this.#asking.size
   }
@@ -172,15 +169,15 @@ function annotation(content: KubeObject | null, name: string): string {
   return typeof value === 'string' ? value : ''
 }
 
-// Of several Secrets the one with the right name is the one; where none has it, only one that the
-// bundle vouches for is surely the server's.
+// Picks the most likely serving certificate. It must match the server name or be trusted by the CA bundle,
+// and preferably both.
 function chosen({ candidates, why }: Known, entry: WebhookEntry): ServingCertificate {
   const bundle = readPem(Buffer.from(entry.webhook.caBundle, 'base64').toString('latin1'))
   const judged = candidates.flatMap(({ ref, foundBy, chain }) => {
     const [leaf] = chain
     if (leaf === undefined) return []
     const certificate = describeCertificate(leaf)
-    // The authority's own certificate is mounted too now and then.
+    // Pods sometimes mount the CA certificate as well.
     if (certificate.isCertificateAuthority && certificate.names.length === 0) return []
     const faults = servingFaults(
       certificate,

@@ -14,7 +14,9 @@ const operations = ['CREATE', 'UPDATE', 'DELETE'] as const
 /** For wildcard rules, these kinds are tried first. */
 const preferred = ['pods', 'configmaps']
 
-/** Requests for a webhook's rules and selectors, from starter manifests and existing objects. */
+/**
+ * Generates requests that match a webhook's rules and selectors, from starter manifests and existing objects.
+ */
 export async function* testRequests(
   api: ApiClient,
   webhook: Webhook,

@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 
-/** Whether a chain ends in one of the bundle, as TLS asks. */
+/** Whether the chain leads to a certificate in the CA bundle. */
 export function isTrusted(chain: readonly X509Certificate[], bundle: readonly X509Certificate[]): boolean {
   for (const [index, certificate] of chain.entries()) {
     const isOwn = bundle.some(root => root.fingerprint256 === certificate.fingerprint256)

@@ -5,14 +5,14 @@ import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import { Poll } from './poll.ts'
 
 const askEvery = 60_000
-/** Events of the type Warning that are looked at, of all namespaces. */
+/** Maximum number of Warning events read across all namespaces. */
 const looked = 1000
 
-/** Warnings of the cluster's last hour, read while somebody looks. */
+/** Polls the cluster's recent Warning events until closed. */
 export class Warnings {
   readonly #poll: Poll
   #events: EventIndex = new Map()
-  /** Why there are none, in a sentence; empty where they were read. */
+  /** Explains why events may be missing. Empty if all were loaded. */
   #gap = ''
   #isRead = false
 
@@ -42,7 +42,7 @@ export class Warnings {
     this.#isRead = true
   }
 
-  /** True once they were asked for. */
+  /** True once the first load attempt has finished. */
   get isRead(): boolean {
     return this.#isRead
   }

@@ -83,7 +83,7 @@ export function findingEffects(
   return [...effect('findings', severity, 'add', added), ...effect('resolved', 'info', 'resolve', resolved)]
 }
 
-/** Effects that hold even if no existing object matches: Pod Security levels and webhook rules. */
+/** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
 export function configurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
   const levels = changes.flatMap(change => levelChangeOf(change) ?? [])
   const added = changes.flatMap(({ before, after }) => newRequests(before, after).map(each => cause(...each)))
@@ -125,7 +125,7 @@ const callFields = [
   'admissionReviewVersions',
 ]
 
-/** The webhooks that keep their name but are called differently, which can change the result of every matching request. */
+/** Finds webhooks whose call settings changed, which can affect every matching request. */
 function changedCalls({ before, after }: ObjectChange): readonly (readonly [string, string])[] {
   if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
   return listOf(after.webhooks).flatMap(webhook => {

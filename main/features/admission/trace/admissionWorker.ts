@@ -8,7 +8,7 @@ export interface WorkerRequest {
   readonly job: Job
   readonly world: string
   readonly facts: readonly StateUpdate[]
-  /** Cluster states to drop first. */
+  /** Keys of the cluster states to drop before the job runs. */
   readonly forgotten: readonly string[]
 }
 
@@ -23,7 +23,10 @@ interface Work<J extends Job> {
   readonly job: J
   /** Key of the cluster state that the job reads. */
   readonly world: string
-  /** State to send first. A new generation is a new worker, which needs all of it again. */
+  /**
+   * Returns the state updates to send with the job. A new generation means a restarted worker, which needs
+   * the full state.
+   */
   readonly facts?: (generation: number) => readonly StateUpdate[]
 }
 

@@ -46,7 +46,7 @@ export class TraceBatch {
   }
 
   /**
-   * @param object the parsed text of the question, which saves parsing it again
+   * @param object the query's parsed object, to avoid parsing it again
    * @throws AppError if the request cannot be built or its data cannot be loaded in time
    */
   async trace(question: TraceQuestion, object?: Fields): Promise<Traced> {
@@ -75,7 +75,7 @@ export class TraceBatch {
     return { ...traced, trace: maskTrace(trace, tracing.heldSecrets(), this.#setup.maskSecret) }
   }
 
-  /** Later requests see the object of the latest request as stored, and its share of quotas as used. */
+  /** Commits the latest request, so that later requests see its object and quota usage. */
   accept(): void {
     if (this.#latest === null || !storesObject(this.#latest.request)) return
     const { objects, steps } = this.#latest.trace
@@ -83,7 +83,7 @@ export class TraceBatch {
       this.add(object as unknown as KubeObject | undefined)
   }
 
-  /** Later requests see this object as stored. */
+  /** Makes the object visible to later requests. */
   add(object: KubeObject | undefined): void {
     if (object === undefined || textAt(object, 'metadata', 'name') === '') return
     this.#state.add(object)
@@ -96,8 +96,8 @@ export class TraceBatch {
 }
 
 /**
- * Runs a series of traces with one opa process for each template instead of each request. The first pass only
- * collects the Rego queries. If there are any, their answers are cached and `traceAll` runs again.
+ * Runs a series of traces with one OPA process per template instead of per request. The first pass collects
+ * the Rego queries. If there are any, their results are cached and `traceAll` runs again.
  */
 export async function traceSeries<Result>(
   setup: TraceSetup,

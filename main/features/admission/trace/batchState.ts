@@ -8,7 +8,7 @@ import type { StateUpdate } from './messages.ts'
 /** Limits the watches that a batch keeps open for later requests. */
 const maxRetained = 100
 
-/** What the requests of a batch share: the earlier objects, and the dependencies that stay loaded. */
+/** State shared by the requests in a batch: earlier objects and retained dependencies. */
 export class BatchState {
   readonly #objects: KubeObject[] = []
   readonly #resources: ResourceInfo[] = []
@@ -48,7 +48,7 @@ export class BatchState {
     for (const wish of wishes) this.#retained.set(dependencyKey(wish), wish)
   }
 
-  /** The given and the retained dependencies. Null if exactly those are loaded already. */
+  /** Merges `dependencies` with the retained ones. Returns null if exactly that set is already loaded. */
   toLoad(wishes: readonly Dependency[]): readonly Dependency[] | null {
     const all = new Map(this.#retained.entries())
     for (const wish of wishes) all.set(dependencyKey(wish), wish)

@@ -35,7 +35,7 @@ afterEach(() => {
   for (const traces of opened.splice(0)) traces.close()
 })
 
-/** A cluster that serves config maps alone and answers writes as it is told. */
+/** A fake cluster that serves only ConfigMaps, and rejects writes if `errorMessage` is set. */
 function harness({ isProtected = false, refusal = '' } = {}) {
   const writes: ApiRequest[] = []
   const request = async (sent: ApiRequest) => {
@@ -98,7 +98,7 @@ it('a webhook that takes no dry runs is explained, and the prediction of the req
     allowed: false,
     code: 400,
     differences: [expect.stringMatching(/rejected the dry run .* a\.b\.c may have side effects/)],
-    // No Namespace is served here: that, and not the dry run, is what the request itself would meet.
+    // The fake cluster has no namespaces, so the real request is predicted to fail with 404.
     trace: { status: { code: 404 } },
   })
 })

@@ -22,7 +22,7 @@ const request = (over: Partial<TraceRequest> = {}): TraceRequest => ({
   ...over,
 })
 
-/** A client that notes what is asked of it. */
+/** A fake client that records its requests. */
 function client(answer: (request: ApiRequest) => Partial<ApiResponse>): {
   api: ApiClient
   asked: ApiRequest[]

@@ -19,7 +19,6 @@ export interface Observation {
   readonly warnings: readonly string[]
   /** The object as it would be stored. Null if the response has none. */
   readonly object: JsonObject | null
-  /** Milliseconds. */
   readonly took: number
 }
 

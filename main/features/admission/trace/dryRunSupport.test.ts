@@ -11,7 +11,7 @@ const documented = '/openapi/v3/apis/example.com/v1'
 const defined = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.com'
 const dry = [{ name: 'dryRun', in: 'query' }]
 
-/** A client of a server that has these documents and nothing else. */
+/** A fake client that serves only these documents. */
 function client(
   documents: Readonly<Record<string, unknown>>,
   kind: AppErrorKind = 'gone',

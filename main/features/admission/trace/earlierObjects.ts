@@ -21,10 +21,12 @@ interface ObjectsOfKind {
 
 const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`
 
-/** Marks a quota that has the cluster's usage already, so that later charges are kept. */
+/**
+ * Placeholder UID for a quota that has already inherited the cluster's usage, so that later charges are kept.
+ */
 const takenOver = 'usage-taken-over'
 
-/** A quota from the input takes over the usage of the quota that it replaces. */
+/** A quota from the input inherits the usage of the quota that it replaces. */
 function withClusterUsage(object: KubeObject, cluster: readonly KubeObject[]): KubeObject {
   if (object.kind !== 'ResourceQuota') return object
   const stored = cluster.find(item => keyOf(item) === keyOf(object))
@@ -46,7 +48,9 @@ export class EarlierObjects {
     ofKind.merged.clear()
   }
 
-  /** The result of a query. `readCluster` is not called if an earlier document is the whole answer. */
+  /**
+   * Merges earlier objects into a query's result. Skips `readCluster` if the query names an earlier object.
+   */
   read(wanted: WantedObjects, readCluster: () => Known): Known {
     const { group, kind, namespace, name } = wanted
     const ofKind = this.#byKind.get(`${group}/${kind}`)

@@ -41,7 +41,7 @@ export interface Traces {
   trace(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<Traced>
   /** @throws AppError */
   check(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<CheckAnswer>
-  /** A trace that follows the cluster. The caller closes it. */
+  /** Opens a trace that updates as the cluster changes. The caller must close it. */
   watch(
     api: ApiClient,
     question: TraceQuestion,

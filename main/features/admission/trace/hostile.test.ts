@@ -7,9 +7,9 @@ import { AdmissionWorker } from './admissionWorker.ts'
 import { wantedKey } from './keys.ts'
 import type { Answers, Job, StateUpdate } from './messages.ts'
 
-/** Milliseconds in which each has an answer, on however busy a machine. */
+/** Time limit for each job, generous enough for a busy machine. */
 const answered = 6000
-/** Milliseconds that the thread which serves windows may compute meanwhile: so it never stands still longer. */
+/** CPU time that the main thread may use during a job. */
 const still = 50
 
 let thread: AdmissionWorker
@@ -17,16 +17,16 @@ beforeAll(() => {
   thread = new AdmissionWorker()
 })
 afterAll(() => thread.close())
-// Reading its code, where it ended and starts anew, is none of what is measured.
+// Warm up the worker so that restart time is not measured.
 beforeEach(() => thread.run({ job: { type: 'parse', text: 'a: 1' }, world: 'w' }).then(() => undefined))
 
-/** Milliseconds for which this thread has computed, however many others do. */
+/** CPU time used by the current thread only. */
 const computing = (): number => {
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1000
 }
 
-/** Runs a job; what it came to, in what time, and how long this thread computed meanwhile. */
+/** Runs a job, reports its duration and main thread CPU time, and returns its result or error message. */
 async function measured<J extends Job>(
   name: string,
   job: J,

@@ -2,7 +2,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Fields } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
 
-/** An object with its first line, from 1. */
+/** An object and the 1-based line on which it starts. */
 export interface ManifestObject {
   readonly object: Fields
   readonly line: number

@@ -5,15 +5,15 @@ import { ValueParts } from './valueParts.ts'
 /** Masking shorter values would hide ordinary words. */
 const minValueLength = 4
 const hidden = '(hidden: Secret value)'
-/** A placeholder until all values are replaced, because a value could occur in the final text. */
+/** A temporary placeholder, since a Secret value could itself be a substring of `maskedText`. */
 const mark = '\u{F0000}'
 
 /** Masks the values of a Secret. */
 export type MaskSecret = (object: KubeObject) => KubeObject
 
 /**
- * Masks the Secrets in a trace, and every text that repeats a value of the traced Secret or a parameter.
- * @param held all objects that the trace was computed from
+ * Masks the Secrets in a trace, and any text that contains their values.
+ * @param inputs all objects that the trace was computed from
  */
 export function maskTrace(trace: Trace, held: Iterable<KubeObject>, maskSecret: MaskSecret): Trace {
   const values = new Set<string>()

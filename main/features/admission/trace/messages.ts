@@ -27,7 +27,7 @@ export type StateUpdate =
     }
   | {
       readonly type: 'objects'
-      /** `wantedKey`. */
+      /** The result of `objectQueryKey`. */
       readonly key: string
       readonly state: ObjectsState
       /** New and changed objects by `namespace/name`. */
@@ -41,7 +41,7 @@ export type StateUpdate =
   | {
       readonly type: 'authorization'
       readonly question: AuthorizationQuestion
-      /** Null withdraws an earlier answer. */
+      /** Null clears an earlier result. */
       readonly answer: AuthorizationAnswer | null
     }
 
@@ -67,13 +67,13 @@ export type Job =
       readonly texts?: OutlinedTexts
       /** Returns large objects as JSON text. */
       readonly isForPage?: boolean
-      /** The request's object is an admitted workload. The answer is the trace of its Pod. */
+      /** The request's object is an admitted workload, and only its Pod is traced. */
       readonly isPodOnly?: boolean
       readonly minor: number
       /** Milliseconds since the epoch. */
       readonly now: number
       readonly assumeWebhooks: AssumeWebhooks
-      /** Answers to the `queries` of an earlier run of the same job, by key. */
+      /** Results of the `queries` from an earlier run of the same job, by key. */
       readonly rego?: ReadonlyMap<string, RegoAnswer>
     }
   | {

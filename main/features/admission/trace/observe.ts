@@ -8,11 +8,11 @@ import { withWarnings } from './observedWarnings.ts'
 
 export interface Observed {
   readonly trace: Trace
-  /** Differences between the prediction and the dry run, as sentences. */
+  /** User-facing descriptions of where the dry run differs from the prediction. */
   readonly differences: readonly string[]
 }
 
-/** Further fields are only counted. */
+/** Maximum number of fields listed by name in a message. */
 const maxFields = 6
 
 /** Merges the result of a dry run into the predicted trace. */

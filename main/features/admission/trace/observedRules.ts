@@ -13,7 +13,7 @@ function rankOf({ outcome }: TraceStep, effect: Effect): number {
   return [effect, 'unknown', 'passed', 'skipped'].indexOf(outcome) >>> 0
 }
 
-/** The messages of each rule that the texts name. */
+/** Groups the messages in `texts` by the rule that they mention. */
 function messagesByRule(
   texts: readonly string[],
   rules: readonly TraceStep[],
@@ -54,7 +54,10 @@ function reported(
   return withPatternPath(observed(rule, effect, message), message)
 }
 
-/** A rule that the response does not name. An ignored call failure or an audit-only rule leaves no evidence. */
+/**
+ * Updates a rule that the response does not mention. Ignored call failures and audit-only rules leave no
+ * evidence.
+ */
 function unreported(rule: TraceStep, webhook: TraceStep): TraceStep {
   if (webhook.isNotReached) return rule.outcome === 'notMatched' ? rule : { ...rule, isNotReached: true }
   if (rule.outcome === 'warned' && webhook.certainty === 'observed')

@@ -9,7 +9,7 @@ import { unknownMutators } from '#shared/admission/trace/refusal.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Observation } from './dryRun.ts'
 
-/** The steps after a dry run that was allowed: all of them passed. */
+/** Updates the steps after an allowed dry run, in which every step passed. */
 export function stepsOfAllowed(
   trace: Trace,
   observation: Observation,
@@ -70,7 +70,7 @@ export function stepsOfDenied(
   return at >= 0 ? steps : [...steps, addedStep(who, status)]
 }
 
-/** A timeout does not show which steps ran. If no webhook is called, it says nothing about admission. */
+/** A timeout does not show which steps ran. It is attributed to admission only if a webhook was called. */
 export function timedOut({ pods: _pods, ...trace }: Trace, { code, reason, message }: Observation): Trace {
   const called = trace.steps
     .filter(step => step.webhook && !step.isNotReached && mayRefuse(step) && step.round === 0)
@@ -147,7 +147,9 @@ function isSame(predicted: string, message: string): boolean {
   return predicted === message || (begin !== undefined && call.exec(message)?.[0] === begin)
 }
 
-/** Phases whose steps run in parallel or in no fixed order, so one denial says nothing about the others. */
+/**
+ * Phases whose steps run in parallel or in no fixed order, so one denial implies nothing about the others.
+ */
 const unorderedPhases: ReadonlySet<TraceStep['phase']> = new Set([
   'mutatingPolicy',
   'validatingPolicy',
@@ -167,7 +169,7 @@ function beside(step: TraceStep): TraceStep {
   return rest.outcome === 'skipped' ? { ...rest, outcome: 'unknown', certainty: 'unknown', reason } : rest
 }
 
-/** Marks a step as passed. `evidence` is a sentence that says how the dry run shows this. */
+/** Marks a step as passed. `evidence` explains how the dry run shows this. */
 function passedBy(step: TraceStep, evidence: string): TraceStep {
   if (step.isNotReached === true) {
     const { isNotReached: _, ...rest } = step

@@ -4,8 +4,8 @@ import { isRuleWarning } from './observedRules.ts'
 import { observed } from './observedSteps.ts'
 
 /**
- * Attributes the API server's warnings to steps. A step that warned was reached, whatever the prediction.
- * A reached step without a warning in the response did not warn.
+ * Attributes the API server's warnings to steps. A returned warning proves that its step ran, and predicted
+ * warnings that were not returned are cleared.
  */
 export function withWarnings(
   trace: Trace,

@@ -6,7 +6,7 @@ import type { JsonObject } from '#shared/kube/index.ts'
 import { dryRun } from './dryRun.ts'
 import { observe } from './observe.ts'
 
-/** Responses that are about the dry run itself: the Pod exists, or the controller's role is missing. */
+/** Errors that make the dry run inconclusive, such as an existing Pod or a missing controller role. */
 const inconclusive = /already exists|cannot create resource "pods"|does not support dry run/
 
 /**

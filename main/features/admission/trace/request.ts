@@ -133,7 +133,7 @@ export function requestKind(info: ResourceInfo, subresource: string): GroupVersi
   return found === undefined ? null : subresourceKind(info, found.kind)
 }
 
-/** How the object contradicts the URL, with the API server's message if it has one. */
+/** Checks that the object matches the request URL. Uses the API server's error message where one exists. */
 function mismatchOf(
   { question, info, object }: RequestInputs,
   kind: GroupVersionKind,
@@ -196,7 +196,7 @@ function storedObject({ stored, info, object, question }: RequestInputs, name: s
     case 'known': {
       const found = stored.items.find(item => item.metadata.name === name)
       if (found !== undefined) return { object: found }
-      // The manifest stands in for an object that may exist.
+      // The object may exist outside the partial list, so use the manifest in its place.
       if (question.operation === 'DELETE' && object !== null && stored.partial !== undefined)
         return { object: object.object as unknown as KubeObject }
       if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }

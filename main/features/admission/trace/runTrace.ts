@@ -114,7 +114,7 @@ export async function dryRunOnce(
   return { allowed, code, reason, ...said, trace: pods === null ? masked : { ...masked, pods }, took }
 }
 
-/** The Pod of the workload that a dry run returned, traced and then sent as a dry run too. Null for other objects. */
+/** Traces and dry-runs the Pod of the workload that a dry run returned. Returns null for other objects. */
 async function checkPod(
   setup: TraceSetup,
   api: ApiClient,

@@ -95,7 +95,10 @@ async function definitionOf(
   }
 }
 
-/** The file for a request. Other webhooks are left out, so they count as allowing it. @throws AppError */
+/**
+ * Builds the test file for a request. Non-engine webhooks are omitted and assumed to allow it.
+ * @throws AppError
+ */
 export async function testOf(
   setup: TraceSetup,
   api: ApiClient,

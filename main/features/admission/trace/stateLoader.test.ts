@@ -16,7 +16,7 @@ const wish = {
   wanted: { group: '', version: 'v1', kind: 'ConfigMap', namespace: '', name: '' },
 } as const
 
-/** Objects that count how often all of them are walked through. */
+/** A map that counts full iterations. */
 class CountedObjects extends Map<string, KubeObject> {
   walks = 0
   override values() {
@@ -36,7 +36,7 @@ function stage(count: number) {
   const objects = new CountedObjects()
   const log: string[] = []
   const object = (name: string, value: string): KubeObject => ({
-    // Items of a list come without their kind.
+    // List items have no `kind`.
     ...({ metadata: { name, namespace: 'shop' }, data: { value } } as unknown as KubeObject),
   })
   const put = (name: string, value: string): void => {

@@ -150,7 +150,6 @@ export class ClusterStateLoader {
     this.#set.close()
   }
 
-  /** Whether a dependency is loaded. */
   isKnown(dependency: Dependency): boolean {
     return dependency.type === 'authorization'
       ? this.#reviews.isAnswered(dependency.question)

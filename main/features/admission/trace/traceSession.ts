@@ -45,9 +45,9 @@ export interface SessionSetup {
    * has only their outlines.
    */
   readonly isForPage?: boolean
-  /** The question's object is an admitted workload, and only its Pod is traced. */
+  /** The query's object is an admitted workload, and only its Pod is traced. */
   readonly isPodOnly?: boolean
-  /** Set for the requests of a batch, which are answered once and not updated. */
+  /** Set for batch requests, which are traced once and not updated. */
   readonly batch?: BatchState
   /** Playground input to evaluate instead of a trace. */
   readonly scratch?: Scratch
@@ -63,7 +63,6 @@ export interface Traced {
   readonly objectsText?: string
   readonly request: TraceRequest
   readonly info: ResourceInfo
-  /** Milliseconds. */
   readonly took: number
 }
 
@@ -82,7 +81,7 @@ export type SessionState =
 
 const debounceMs = 30
 const largeDebounceMs = 300
-/** From this object count, the longer debounce is used. */
+/** At or above this object count, the longer debounce is used. */
 const largeStateSize = 5000
 /** Shorter, because the user is waiting for the first result. */
 const loadingDebounceMs = 5
@@ -141,7 +140,7 @@ export class TraceSession {
     )
   }
 
-  /** Provides the parsed form of a question's text. */
+  /** Seeds the parse cache for a query's manifest text. */
   setParsed(question: TraceQuestion, object: Fields): void {
     if (question.object.type !== 'text') return
     this.#parsed.set(`whole ${question.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
@@ -271,12 +270,12 @@ export class TraceSession {
     const job = { type: 'trace', ...about, isForPage, isPodOnly, assumeWebhooks } as const
     const result = await thread.run({ ...work, job }, options)
     if (opa === undefined || result.queries.length === 0 || result.missing.length > 0) return result
-    // The job keeps its time, so the objects and therefore the queries stay the same.
+    // Rerunning with the same timestamp produces the same objects, and therefore the same queries.
     const rego = await opa.evaluate(result.queries, options.signal)
     return rego.size === 0 ? result : thread.run({ ...work, job: { ...job, rego } }, options)
   }
 
-  /** The previous trace stays until everything is loaded. */
+  /** Reports progress only if there is no previous trace to keep showing. */
   #reading(loader: ClusterStateLoader): void {
     if (this.#state.state === 'reading' || this.#state.state === 'invalid')
       this.#publish({ state: 'reading', ...loader.progress })

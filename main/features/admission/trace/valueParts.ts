@@ -1,20 +1,19 @@
 const minPartLength = 8
-/** Beyond this many parts, only prefixes are matched. */
+/** Beyond this many fragments, only prefixes are matched. */
 const maxParts = 150_000
-/** A placeholder until all parts are replaced. */
+/** The placeholder that replaces each match. */
 const mark = '\u{F0000}'
 /** Ordinary words, which are not secret by themselves. */
 const word = /^(?:[a-z]+|[A-Z]+|-*[A-Z]+-*|[A-Za-z]?[a-z]+(?:[A-Z][a-z]*)+|[A-Za-z]?[a-z.:/_-]+)$/
 
 /**
- * Finds parts of values in text, such as a truncated value: prefixes of any length from eight characters,
- * and any other eight characters that are not an ordinary word.
+ * Finds fragments of secret values in text, such as a truncated value. Matches prefixes of eight or more
+ * characters, and any other eight-character substring that is not an ordinary word.
  */
 export class ValueParts {
-  /** Values by their first characters. */
   readonly #begins = new Map<string, string[]>()
   readonly #parts = new Set<string>()
-  /** A filter on the hash of a part's first three characters. It rules out most positions quickly. */
+  /** A filter on the hash of a fragment's first three characters. It rules out most positions quickly. */
   readonly #firsts = new Uint8Array(1 << 16)
 
   constructor(values: readonly string[]) {
@@ -44,7 +43,7 @@ export class ValueParts {
     this.#firsts[firstsAt(part, 0)] = 1
   }
 
-  /** Replaces every part in the text with the placeholder. */
+  /** Replaces every fragment in the text with the placeholder. */
   replaced(text: string): string {
     let result = ''
     let shown = 0
@@ -59,7 +58,7 @@ export class ValueParts {
     return shown === 0 ? text : result + text.slice(shown)
   }
 
-  /** The end of the part that starts at `begin`, or `begin` if there is none. */
+  /** Returns the end of the match at `start`, or `start` if there is none. */
   #endAt(text: string, begin: number): number {
     let end = begin
     const values = this.#begins.get(text.slice(begin, begin + minPartLength))

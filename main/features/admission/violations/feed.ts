@@ -17,7 +17,7 @@ export interface FeedSetup {
   readonly audits: OpenAudits
 }
 
-/** The results at one moment. The functions compute on first use. */
+/** The results at one point in time. The methods are evaluated lazily. */
 export interface Snapshot extends Omit<ViolationSources, 'caps'> {
   readonly audit: Auditing | undefined
   readonly ownerOf: OwnerOf
@@ -35,10 +35,10 @@ interface Audited {
 const noAudit: Audited = { findings: [], notEvaluated: [], gaps: [], run: null }
 const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 const minDebounceMs = 100
-/** Merging and sorting take longer with more results, so they run less often. */
+/** Scales the debounce with the number of results, since merging and sorting get slower. */
 const resultsPerMs = 20
 
-/** Follows the reports and the audit of a scope, and publishes a snapshot after they change. */
+/** Watches a scope's reports and audit, and publishes a snapshot after they change. */
 export class ViolationFeed {
   readonly #setup: FeedSetup
   readonly #scope: ViolationScope

@@ -1,6 +1,6 @@
 /**
- * Violations from audits, PolicyReports and Gatekeeper's constraint status in one list. The main process keeps one
- * small fact per result, and sends only the requested window or the counts.
+ * Merges violations from audits, PolicyReports and Gatekeeper constraint status into one list. The main
+ * process keeps a compact record of each result, and sends only the requested window or the counts.
  */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
@@ -101,7 +101,7 @@ function openView(
   let query = first
   let snapshot: Snapshot | null = null
   let isChanged = false
-  // Scrolling changes only the window, so it reuses this.
+  // Cached, since scrolling changes only the window.
   let table: (() => Table) | null = null
   const changed = (isReordered: boolean): void => {
     const current = snapshot
@@ -163,7 +163,7 @@ function tableOf(
 ): Table {
   const { rows: scoped, caps } = inScope(all(), scope, ownerOf)
   const items = scope.object === undefined ? scoped : withoutAnswered(scoped)
-  // On the page of a Pod, its results stay with the Pod.
+  // On a Pod's own page, its results are not grouped under its owner.
   const rows = query.isUnfolded
     ? items
     : foldByOwner(items, each => (each.kind === scope.object?.kind ? each : ownerOf(each)))

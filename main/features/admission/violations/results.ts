@@ -1,4 +1,4 @@
-/** Merges, filters, sorts, groups and counts results. Pure. */
+/** Pure functions that merge, filter, sort, group and count violations. */
 
 import type {
   Violation,

@@ -1,4 +1,4 @@
-/** Finds what rejected a controller's request, from the error that the controller reported. */
+/** Identifies what rejected a controller's request, based on the error that the controller reported. */
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
@@ -24,7 +24,7 @@ interface Blocker {
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 
-/** Null if the error names nothing that rejects requests. */
+/** Returns null if the error does not identify a blocker. */
 export function blockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
   const { object, message, since } = request
   if (message === '') return null

@@ -13,7 +13,7 @@ export class Canvas {
   readonly #maxNodes: number
   readonly #nodes = new Map<string, MapNode>()
   readonly #edges = new Map<string, MapEdge>()
-  /** Nodes whose failure is history, and does not count toward the nodes above. */
+  /** Nodes whose failure is outdated, and does not affect the health of their ancestors. */
   readonly superseded = new Set<string>()
   /** Nodes that become cards. */
   readonly workloads = new Set<string>()

@@ -1,4 +1,4 @@
-/** Folds what belongs to a workload into the workload's card. */
+/** Collapses a workload's related objects into its card. */
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
 import { idOfObject, worse } from './causes.ts'
@@ -53,7 +53,10 @@ function showsProblem({ kind, cause, health }: MapNode): boolean {
   )
 }
 
-/** What a workload owns or uses, what selects or scales it, and the roles of its ServiceAccount. */
+/**
+ * Finds the objects that a workload owns or uses, those that select or scale it, and its ServiceAccount's
+ * roles.
+ */
 function findParts(
   edges: readonly MapEdge[],
   byId: ReadonlyMap<string, MapNode>,

@@ -60,7 +60,7 @@ export function explanation(
   return { cause: { id, code, state, title, detail, responsible: object, since } }
 }
 
-/** An object that cannot be opened. */
+/** Describes a link's target without a `ref`, so the UI does not offer to open it. */
 export function unlinked({ kind, namespace, name }: Link): LinkedObject {
   return { kind: kind.kind, group: kind.group, namespace, name, ref: null }
 }

@@ -1,4 +1,4 @@
-/** Why the API server rejects the Pods of a workload. */
+/** Explains why the API server rejects a workload's Pods. */
 
 import { namesInWords } from '#shared/admission/model/words.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'

@@ -1,4 +1,4 @@
-/** Why an object is still terminating. */
+/** Explains why an object is still terminating. */
 import { blockedRequest } from './blockedRequests.ts'
 import { type Explanation, explanation, minutes, type RuleContext } from './causes.ts'
 import { byId, type Fact, kindFor, linkedObject, podKind, refOf } from './facts.ts'

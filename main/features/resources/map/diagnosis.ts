@@ -29,12 +29,12 @@ import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
 
 const stuckProgressMs = 15 * minutes
-/** Bounds the search below one object. Its other children are still diagnosed by themselves. */
+/** Bounds the search below one object. Its remaining children are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
 const syncErrors = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
 
-/** Finds the root causes at one moment. Results are cached, so use a new instance after every change. */
+/** Finds root causes at one point in time. Results are cached, so use a new instance after every change. */
 export class Diagnosis implements RuleContext {
   readonly reader: ClusterReader
   readonly now: number
@@ -59,7 +59,7 @@ export class Diagnosis implements RuleContext {
     return this.roots.causeOf(fact.id, this.explain(fact))
   }
 
-  /** The cause that the object's own symptoms lead to. Null if it is fine, or has not had enough time to become so. */
+  /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (fact: Fact): Explanation | null => {
     if (!this.reader.graph.suspects.has(fact)) return null
     const known = this.#explanations.get(fact)
@@ -71,7 +71,7 @@ export class Diagnosis implements RuleContext {
     return found
   }
 
-  /** Whether a failure is history: an ended Pod that was replaced, or a Job whose next run succeeded. */
+  /** Whether a failure is outdated: a finished Pod that was replaced, or a Job whose next run succeeded. */
   isSuperseded(fact: Fact): boolean {
     const { graph } = this.reader
     const isFailedJob = fact.kind.key === 'batch/Job' && fact.health.state === 'degraded'
@@ -94,7 +94,7 @@ export class Diagnosis implements RuleContext {
     if (symptom?.type === 'deleting') return deletionCause(fact, symptom, this)
     if (!isUnhealthy(fact)) return this.#brokenLink(fact)
     if (kind === podKind) return symptom && podCause(fact, symptom, this)
-    // The Pods behind an EndpointSlice explain it.
+    // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === sliceKind) return null
     if (kind === claimKind && fact.health.state === 'progressing') return this.#unboundClaim(fact)
     if (!this.reader.isInScope(fact)) this.reader.requireChildren(fact)

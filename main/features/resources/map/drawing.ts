@@ -22,7 +22,7 @@ export interface DrawingSetup {
   readonly isBrief?: boolean
   /** The object that the map is about. Its map loads related objects on demand. */
   readonly subject: Fact | null
-  /** Whether to draw what lies below an object. False for the objects of other groups. */
+  /** Whether to draw an object's descendants. False for objects in other groups. */
   readonly isInside: (fact: Fact) => boolean
   /** Objects with a problem or a search match below them. They are not stacked with healthy ones. */
   readonly prominent: ReadonlySet<Fact>
@@ -31,11 +31,11 @@ export interface DrawingSetup {
 interface Visit {
   readonly id: string
   readonly facts: readonly Fact[]
-  /** The IDs of the objects that an owner above already references. */
+  /** IDs of the objects that an ancestor already references. */
   readonly inherited: ReadonlySet<string>
 }
 
-/** A larger stack of healthy objects is drawn without what lies below it. */
+/** Larger stacks of healthy objects are drawn without their descendants. */
 const maxFollowedStack = 50
 const maxExpandedStack = 100
 const noIds: ReadonlySet<string> = new Set()
@@ -56,7 +56,7 @@ export class Drawing {
   readonly #setup: DrawingSetup
   readonly #find: string
   readonly #expanded: ReadonlySet<string>
-  /** The node that stands for each drawn object. */
+  /** Maps each drawn object to its node ID. */
   readonly #nodeIds = new Map<Fact, string>()
   readonly #queue: Visit[] = []
 
@@ -77,7 +77,7 @@ export class Drawing {
     for (let visit = this.#queue.shift(); visit !== undefined; visit = this.#queue.shift()) this.#visit(visit)
   }
 
-  /** Draws objects that point to a drawn node, without what else lies below them. */
+  /** Draws the objects that reference a node, without their other descendants. */
   addUsers(facts: readonly Fact[], target: string | undefined, relation: Relation): void {
     this.#place(target, facts, relation, null, 'to parent')
   }
@@ -131,7 +131,7 @@ export class Drawing {
     return id
   }
 
-  /** @param inherited null to draw nothing below the objects */
+  /** @param inherited null to skip the objects' descendants */
   #place(
     parent: string | undefined,
     facts: readonly Fact[],
@@ -225,7 +225,7 @@ export class Drawing {
     const { reader } = diagnosis
     const { id, facts } = visit
     const inherited = this.#links(visit)
-    // Replicas own nothing but the occasional claim, which their links already show.
+    // Pods own at most a PVC, which their links already show.
     const owners = facts[0]?.kind === podKind && facts[0] !== subject ? [] : facts
     if (subject !== null)
       for (const fact of owners)
@@ -257,7 +257,7 @@ export class Drawing {
         for (const target of link.relation === 'selects' ? this.#workloadsOf(targets) : targets)
           set.add(target)
       }
-    // One stack holds all configuration, however it is used.
+    // All configuration objects share one stack, regardless of how they are referenced.
     const isConfiguration = (relation: Relation, fact: Fact): boolean =>
       facts[0] !== this.#setup.subject &&
       fact.kind !== claimKind &&

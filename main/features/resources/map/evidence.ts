@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { OpenFor } from '#main/cluster/live/index.ts'
 import type { FailureReport, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
 
-/** What other domains contribute to a diagnosis. */
+/** Failure reports and traces that other features contribute to a diagnosis. */
 export interface EvidenceSources {
   readonly reports: readonly OpenFor<never, FailureReport>[]
   trace(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>

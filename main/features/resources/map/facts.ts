@@ -135,7 +135,10 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
   return symptom !== null || isProblem(health.state)
 }
 
-/** @param previous replicas arrive one after another, and share their equal fields to save memory */
+/**
+ * @param previous the preceding fact. Replicas arrive consecutively, so equal fields are shared to save
+ * memory.
+ */
 export function factOf(
   api: ApiClient,
   info: ResourceInfo,

@@ -23,7 +23,7 @@ class FactIndex {
   }
 }
 
-/** The loaded objects with indexes for their relations. A change costs time for that object only. */
+/** The loaded objects, indexed by their relations. Updates reindex only the changed object. */
 export class ResourceGraph {
   readonly #facts = new Map<string, Fact>()
   readonly #byKind = new FactIndex()
@@ -59,7 +59,10 @@ export class ResourceGraph {
     this.onChange(fact?.id ?? id)
   }
 
-  /** Stops suspecting a healthy object until it changes, or until one of these targets is deleted or relabeled. */
+  /**
+   * Removes a healthy object from `suspects` until it changes, or one of these targets is deleted or
+   * relabeled.
+   */
   clearSuspect(fact: Fact, targetIds: readonly string[]): void {
     this.suspects.delete(fact)
     this.#targetIds.set(fact, targetIds)
@@ -152,14 +155,14 @@ export class ResourceGraph {
   }
 }
 
-/** The links whose missing target is a problem. The admission checks judge what the API server calls. */
+/** Links whose target must exist. Webhook and APIService backends are left to the admission checks. */
 export function requiredLinks(fact: Fact): readonly Link[] {
   return needsLinks(fact) && !apiExtensions.test(fact.kind.group)
     ? fact.links.filter(link => !link.isOptional)
     : []
 }
 
-/** Whether a missing target is this object's own problem. Replicas leave that to their workload. */
+/** Whether a missing target is reported on this object. For replicas, it is reported on their workload. */
 function needsLinks({ kind, owners, health }: Fact): boolean {
   if (health.state === 'suspended' || health.ready === '0/0') return false
   if (kind.kind === 'Job') return health.state === 'progressing' && owners.length === 0

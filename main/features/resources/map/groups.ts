@@ -11,7 +11,7 @@ export class Grouping {
   readonly #isMember: (fact: Fact) => boolean
   readonly #groups = new Map<string, Group>()
   readonly #assigned = new Map<string, Group>()
-  /** The objects that follow the workload they select, by namespace. */
+  /** IDs of the objects that are grouped with the workload they select, by namespace. */
   readonly #selecting = new Map<string, Set<string>>()
   #sorted: ReadonlyMap<Group, readonly Group[]> | null = null
 
@@ -132,7 +132,7 @@ function leaderOf(fact: Fact, graph: ResourceGraph): Fact | undefined {
     : link && graph.target(link)
 }
 
-/** An object follows its topmost owner. */
+/** Groups an object with its topmost owner. */
 export function byApplication(fact: Fact, graph: ResourceGraph): GroupName {
   // Two steps lead from a route through its Service to the workload.
   const first = leaderOf(fact, graph) ?? fact

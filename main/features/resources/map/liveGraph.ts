@@ -15,7 +15,7 @@ export interface LiveGraphSetup {
   readonly now: () => number
 }
 
-/** Computes a value from the graph. It must pause whenever the slicer's time is spent. */
+/** Computes a value from the graph. Must yield whenever the slicer's time slice runs out. */
 export type Compute<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
 
 const loadingIntervalMs = 20

@@ -9,7 +9,7 @@ import type { ResourceGraph } from './graph.ts'
 /** Only `known` proves that an object which is not in the graph does not exist. */
 export type Availability = 'known' | 'loading' | 'unreadable' | 'notServed'
 
-/** Part of a namespace. Selectors are sent to the API server. */
+/** Selectors that narrow a watch on the API server. */
 export interface Filter {
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -30,7 +30,7 @@ interface Attachment {
 
 /** After this many filtered watches of one kind and namespace, one unfiltered watch is cheaper. */
 const maxFiltered = 4
-/** A namespace can hold thousands of Pods or Secrets. */
+/** A namespace can contain thousands of Pods or Secrets. */
 const maxFilteredLarge = 20
 const maxWatches = 250
 const tooManyWatches: AppErrorBody = {
@@ -75,7 +75,7 @@ export class GraphLoader {
     return !!source && (source.state !== 'loading' || source.received > 0)
   }
 
-  /** The namespaces that stand in for a forbidden cluster-wide list of this kind. */
+  /** The namespaces watched individually because a cluster-wide list of this kind is forbidden. */
   fallbackNamespaces(kind: Kind): readonly string[] {
     return this.#unfiltered(kind, '')?.source?.namespaces ?? []
   }
@@ -160,7 +160,7 @@ export class GraphLoader {
     return watch
   }
 
-  /** Subscribes to new stores, and queues the objects of new and ended ones. */
+  /** Subscribes to new stores, and queues the objects of added and removed stores. */
   #attach(): void {
     const current = new Map(
       [...this.#watches.keys()].flatMap(({ kind, followed }) =>

@@ -5,7 +5,7 @@ import { type Group, nameOfGroup } from './groupNames.ts'
 /** In a namespace with more components than this, each keeps its own group. */
 const maxComponents = 60
 
-/** The groups that the map shows, by title, each with the groups that it consists of. */
+/** Returns the merged groups, sorted by title, each mapped to its source groups. */
 export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Group, readonly Group[]> {
   const merged = new Map<string, { readonly group: Group; readonly parts: Group[] }>()
   for (const part of groups.values()) {

@@ -13,7 +13,7 @@ export function networkSpecOf(kind: KindName, object: KubeObject): unknown {
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
     const all = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
-    // Not the address itself, so that replicas have equal fields.
+    // Store a flag instead of the IP address, so that replicas have equal fields.
     const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
     return { hostNetwork, isPrivate, containers: [{ ports: all.flatMap(each => listAt(each, 'ports')) }] }
   }

@@ -140,7 +140,7 @@ function addUsers(drawing: Drawing, reader: ClusterReader, subject: Fact): void 
 
 function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: Fact): void {
   const referrers = graph.referrersOf(target)
-  // A workload stands for its replicas, and an old ReplicaSet uses nothing.
+  // Replicas are represented by their workload, and old ReplicaSets are omitted.
   const isReplica = (fact: Fact): boolean => {
     const owner = graph.ownerOf(fact)
     return (
@@ -153,6 +153,6 @@ function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: Fact):
   const users = [...referrers].filter(fact => !isReplica(fact))
   for (const [relation, facts] of Map.groupBy(users, relationOf))
     drawing.addUsers(facts, drawing.nodeOf(target), relation)
-  // A binding is only half of the answer without its role, subjects or parameters.
+  // Also draw each binding's role, subjects or parameters.
   for (const user of users.slice(0, maxNodes)) if (user.kind.kind.endsWith('Binding')) drawing.addLinks(user)
 }

@@ -1,4 +1,4 @@
-/** Why a Pod is not running or not ready. */
+/** Explains why a Pod is not running or not ready. */
 import { kinds } from '#shared/kinds/index.ts'
 import { type Explanation, explanation, minutes, missingTarget, type RuleContext } from './causes.ts'
 import { claimKind, type Fact, linkByName } from './facts.ts'

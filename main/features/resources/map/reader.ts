@@ -30,13 +30,13 @@ const tooMany: AppErrorBody = {
   message: `At most ${maxCustomKinds} custom kinds with up to ${counted(maxCustomObjects, 'object')} each are loaded. Select a namespace on the map to see more.`,
 }
 
-/** Answers questions about related objects from the graph, and watches whatever a question needs. */
+/** Looks up related objects in the graph, starting the watches that each lookup needs. */
 export class ClusterReader {
   readonly api: ApiClient
   readonly graph = new ResourceGraph()
   readonly loader: GraphLoader
   readonly evidence: LiveEvidence
-  /** What the view always watches. */
+  /** The kinds and namespace that the view always watches. */
   scope: { readonly kinds: readonly Kind[]; readonly namespace: string } = { kinds: [], namespace: '' }
   readonly #clock: Clock
   readonly #changed: () => void
@@ -116,7 +116,10 @@ export class ClusterReader {
     return owner === undefined ? fact : this.rootOf(owner)
   }
 
-  /** Watches the kinds that an object owns. @param scansAll looks beyond the usual children of its kind */
+  /**
+   * Watches the kinds that an object owns.
+   * @param scansAll also scan kinds other than its usual children
+   */
   requireChildren(fact: Fact, scansAll = false): void {
     const { namespace, uid } = fact
     const { owns } = kindInfo(fact.kind)
