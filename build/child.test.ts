@@ -24,7 +24,7 @@ process.exit(await run(process.execPath, [${JSON.stringify(inner)}], { stdio: 'i
   return { child, ended }
 }
 
-it('the exit code is that of what was run', async () => {
+it("propagates the child's exit code", async () => {
   expect(await launched('process.exit(3)').ended).toBe(3)
 })
 
@@ -33,7 +33,7 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGTERM', "process.on('SIGTERM', () => process.exit(8))", 8],
   ['SIGINT', '', 130],
   ['SIGTERM', '', 143],
-] as const)('%s goes on, and what it comes to comes back (%s)', async (signal, handler, code) => {
+] as const)('forwards %s and propagates the exit code (%s)', async (signal, handler, code) => {
   const { child, ended } = launched(`${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`)
   await new Promise(resolve => child.stdout.once('data', resolve))
   const since = performance.now()

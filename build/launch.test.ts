@@ -25,7 +25,7 @@ it.skipIf(process.platform === 'win32').each([
     served,
     /SIGKILL.*chmod 4755.*browser/s,
   ],
-  ['keeps Electron switches from serve', ['--no-sandbox'], 'process.exit(1)', served, /exit code 1/],
+  ['does not pass Electron switches to serve', ['--no-sandbox'], 'process.exit(1)', served, /exit code 1/],
   [
     'passes --no-sandbox to Electron',
     ['--no-sandbox'],
@@ -34,7 +34,7 @@ it.skipIf(process.platform === 'win32').each([
     /^$/,
   ],
   ['reports an interruption', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
-  ['serves when given options of serve', ['--no-open'], '', served, /^$/],
+  ['runs serve when given serve options', ['--no-open'], '', served, /^$/],
 ])('npm start %s', async (_name, args, electron, code, output) => {
   // Like Electron, Node runs the folder that it is given.
   writeFileSync(join(root, 'index.js'), electron)

@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => rm(folder, { recursive: true }))
 
-it('a file belongs to the innermost package, scoped or not, and our own files to none', () => {
+it('maps files to their innermost package and ignores project files', () => {
   expect(
     packageFolders([
       '/a/node_modules/x/lib/y.js',
@@ -42,11 +42,11 @@ it.each([
   ['GPL-3.0-only', false],
   ['SEE LICENSE IN x', false],
   ['', false],
-])('the licence %j may be bundled: %s', (licence, expected) => {
+])('isAllowed(%j) is %s', (licence, expected) => {
   expect(isAllowed(licence)).toBe(expected)
 })
 
-it('a text that several packages share stands once, with their names', async () => {
+it('prints a shared license text once, with all its packages', async () => {
   const files = [
     await install('one', { license: 'MIT' }, 'the text'),
     await install('two', { license: 'MIT' }, 'the text'),
@@ -58,7 +58,7 @@ it('a text that several packages share stands once, with their names', async () 
   expect(text).toContain('three 1.0.0: ISC')
 })
 
-it('packages without a licence, with one of no list, or without its text stop the build, all named', async () => {
+it('reports every package with an undeclared or disallowed license, or no license text', async () => {
   const files = [
     await install('none', {}, 'text'),
     await install('foreign', { license: 'GPL-3.0' }, 'text'),

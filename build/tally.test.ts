@@ -7,7 +7,7 @@ import { closingLine, goTotals, readVitestReport, vitestTotals } from './tally.t
 
 const lines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
 
-it('counts Go tests by their leaves, so that a test with subtests counts once for each', () => {
+it('counts only leaf Go tests', () => {
   const output = lines(
     { Action: 'run', Package: 'p', Test: 'A' },
     { Action: 'pass', Package: 'p', Test: 'A/one' },
@@ -52,6 +52,6 @@ it('reports failures as flaky only if their whole file passes when it runs again
   })
 })
 
-it('closes with one plain line', () => {
+it('formats the totals on one line', () => {
   expect(closingLine({ passed: 3, failed: 0, skipped: 1 })).toBe('3 passed, 0 failed, 1 skipped')
 })

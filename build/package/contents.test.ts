@@ -18,11 +18,11 @@ const place = { folders: ['/build/gatehouse', '/home/builder'] }
 const faultsWith = (...more: readonly Packed[]): readonly string[] =>
   contentFaults([...whole, ...more], place)
 
-it('an archive of bundles, licences and a small package.json may ship', () => {
+it('accepts a minimal valid archive', () => {
   expect(faultsWith()).toEqual([])
 })
 
-it('each required file is missed', () => {
+it('reports each missing required file', () => {
   for (const { path } of whole)
     expect(
       contentFaults(
@@ -56,7 +56,7 @@ it.each([
   expect(faultsWith(file(path, text)).join('\n')).toContain(`${path} ${fault}`)
 })
 
-it('a word that only looks like a secret or like eval passes', () => {
+it('ignores text that only resembles a secret or eval', () => {
   expect(
     faultsWith(
       file('dist/renderer/a.js', '/-----BEGIN [A-Z ]*PRIVATE KEY-----/; retrieval(1); medieval (2)'),
@@ -65,13 +65,13 @@ it('a word that only looks like a secret or like eval passes', () => {
   ).toEqual([])
 })
 
-it('a field of package.json that no program needs is named, and so is a changed file', () => {
+it('reports extra package.json fields and hash mismatches', () => {
   const more = whole.map(one => (one.path === 'package.json' ? file('package.json', '{"scripts":{}}') : one))
   expect(contentFaults(more, place)).toEqual(['package.json has the field scripts'])
   expect(faultsWith({ ...file('dist/main/a.js'), isIntact: false })).toHaveLength(1)
 })
 
-it('the archive has a budget', () => {
+it('enforces the archive size limit', () => {
   expect(faultsWith(file('dist/main/a.js', 'x'.repeat(archiveBudget))).join()).toContain(
     'bytes are more than',
   )

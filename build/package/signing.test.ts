@@ -10,7 +10,7 @@ it.each([
   ['darwin', { CSC_LINK: '' }, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
   ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarised'],
   ['darwin', { CSC_NAME: 'name', ...apple }, { notarize: true }, ''],
-] as const)('on %s with %j the mac section gets %j and one hears “%s”', (platform, env, expected, heard) => {
+] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, heard) => {
   const said: string[] = []
   expect(macSigning(platform, env, line => said.push(line))).toEqual(expected)
   expect(said).toHaveLength(heard === '' ? 0 : 1)

@@ -18,7 +18,7 @@ export function macSigning(
     return {}
   }
   if (!has('CSC_LINK') && !has('CSC_NAME')) {
-    say('The app is NOT signed beyond this machine’s own mark, nor notarised: no CSC_LINK or CSC_NAME.')
+    say('The app is NOT signed (ad hoc signature only) or notarized: no CSC_LINK or CSC_NAME.')
     // The hardened runtime loads only libraries with a matching team ID, and ad hoc signatures have none.
     return { identity: '-', hardenedRuntime: false, notarize: false }
   }

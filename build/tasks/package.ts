@@ -48,10 +48,10 @@ async function pack(): Promise<number> {
   if (runtime !== null) return packOn(join(electronPackage, 'dist'))
   console.error('Electron is not available.')
   if (wantsInstallers) {
-    console.error('No installer can be made without it.')
+    console.error('Cannot build installers without Electron.')
     return 1
   }
-  console.error('The app is packed on a made-up runtime: its contents are real, it does not run.')
+  console.error('Packaging with a dummy runtime. The app will not run.')
   return (await packOnDummy(release, { changes })).code
 }
 
@@ -60,12 +60,12 @@ async function checkFuses(): Promise<number> {
   let wrong = 0
   for (const program of await packedPrograms(release)) {
     if (await isDummy(program)) {
-      console.error(`Fuses were NOT set on an Electron: ${program} is a made-up program.`)
+      console.error(`Skipping the fuse check: ${program} is a dummy executable.`)
       continue
     }
     const faults = await wrongFuses(program, changes)
     for (const fault of faults) console.error(fault)
-    if (faults.length === 0) console.error(`Fuses of ${program} are as electron-builder.yml asks.`)
+    if (faults.length === 0) console.error(`Fuses of ${program} match electron-builder.yml.`)
     else wrong += 1
   }
   return wrong
@@ -75,5 +75,5 @@ await bundle()
 await rm(release, { recursive: true, force: true })
 await mkdir(release)
 const code = await pack()
-if (code !== 0) console.error('The app was not packed; the lines above say why.')
+if (code !== 0) console.error('Packaging failed. See the output above.')
 process.exit(code === 0 && (await checkFuses()) === 0 ? 0 : 1)

@@ -82,7 +82,7 @@ if (process.argv.includes('--streams')) {
   process.exit(streamed.code)
 }
 const missing = await ensureBrowser()
-if (missing !== null) console.error(`No browser for the part that needs one: ${missing}`)
+if (missing !== null) console.error(`No browser is available: ${missing}`)
 const finished = await run(process.execPath, [
   '--disable-warning=ExperimentalWarning',
   'test/soak/run.ts',

@@ -49,7 +49,7 @@ it.each([
   expect(parse(line)).toMatchObject({ options, warnings: [] })
 })
 
-it('drops no value of any flag silently', () => {
+it('never silently drops a flag value', () => {
   const flags = createProgram().commands.flatMap(command =>
     command.options
       .filter(({ required, hidden, long }) => required && !hidden && long !== '--output')

@@ -95,7 +95,7 @@ it('does not claim that a Pod without serviceAccountName is denied', async () =>
 })
 
 it.each([['findings', '--fail-on', 'high'], ['audit'], ['health', '-A']])(
-  'lets %s reach a result',
+  'gives a complete result for %s',
   async (...command) => {
     const { code, stderr } = await run([...command, ...policy, '--assume-complete'])
     expect([code, stderr.includes('incomplete')], stderr).toEqual([0, false])

@@ -30,20 +30,20 @@ it.each([
   ['serve', '--no-open', '--snapshot', '/nowhere/at-all'],
   ['get'],
   ['nonsense'],
-])('a wrong command (%s %s %s) says why and exits with 2', async (...args) => {
+])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {
   const { code, stdout, stderr } = await run(args)
   expect([code, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(/error/)
 })
 
-it('without a kubeconfig, get reads the sample cluster and says so', async () => {
+it('falls back to the sample cluster with a notice if there is no kubeconfig', async () => {
   const { code, stdout, stderr } = await start(['get', 'po', '-n', 'shop,payments']).ended
   expect(code).toBe(0)
   expect(stdout.split('\n')[0]).toMatch(/^NAMESPACE +NAME/)
   expect(stderr).toContain('sample cluster')
 })
 
-it('ends a watch silently when its pipe is closed, and leaves nothing behind', async () => {
+it('stops a watch silently and cleans up when its pipe is closed', async () => {
   const { child, ended } = start(['get', 'po', '-A', '--watch'])
   child.stdout.destroy()
   const { code, stderr } = await ended
@@ -55,7 +55,7 @@ it('ends a watch silently when its pipe is closed, and leaves nothing behind', a
 posixIt.each([
   ['SIGTERM', 143],
   ['SIGHUP', 129],
-] as const)('%s ends a watch, and nothing is left behind', async (signal, code) => {
+] as const)('stops a watch and cleans up on %s', async (signal, code) => {
   const { child, ended } = start(['get', 'po', '-A', '--watch'])
   await new Promise(resolve => child.stdout.once('data', resolve))
   child.kill(signal)
@@ -63,7 +63,7 @@ posixIt.each([
   expect(readdirSync(folder).filter(name => name.startsWith('gatehouse-'))).toEqual([])
 })
 
-posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('%s ends serve in order', async signal => {
+posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('shuts down serve gracefully on %s', async signal => {
   const { child, ended } = start(['serve', '--no-open'])
   await new Promise<void>(resolve => {
     child.stdout.on('data', chunk => {
@@ -77,7 +77,7 @@ posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('%s ends serve in order',
 posixIt.each([
   ['SIGINT', 130],
   ['SIGHUP', 129],
-] as const)('%s ends a credential plugin that hangs', async (signal, code) => {
+] as const)('kills a hung credential plugin on %s', async (signal, code) => {
   const mark = join(folder, `plugin-${signal}.pid`)
   const plugin = join(folder, 'plugin.sh')
   writeFileSync(plugin, `#!/bin/sh\necho $$ > ${mark}\nexec sleep 1000\n`, { mode: 0o755 })

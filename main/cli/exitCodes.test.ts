@@ -48,23 +48,23 @@ const dead = file(
 
 const run = (...args: readonly string[]) => runCli(args, { home: folder })
 
-describe('what is wrong with the command or its input ends with 2, and says where', () => {
+describe('usage and input errors', () => {
   it.each<[string, readonly string[], string]>([
     [
-      'a context that is not there',
+      'an unknown context in trace',
       ['trace', '-f', deployment, '--context', 'nope'],
       'Context “nope” not found',
     ],
-    ['the same of an audit', ['audit', '--context', 'nope'], 'Context “nope” not found'],
-    ['the same of findings', ['findings', '--context', 'nope'], 'Context “nope” not found'],
+    ['an unknown context in audit', ['audit', '--context', 'nope'], 'Context “nope” not found'],
+    ['an unknown context in findings', ['findings', '--context', 'nope'], 'Context “nope” not found'],
     [
-      'a kubeconfig that is not there',
+      'a missing kubeconfig',
       ['audit', '--kubeconfig', join(inner, 'config')],
       `${join(inner, 'config')}: File not found`,
     ],
-    ['a file that is not there', ['trace', '-f', 'nowhere.yaml'], 'nowhere.yaml: No such file'],
+    ['a missing file', ['trace', '-f', 'nowhere.yaml'], 'nowhere.yaml: No such file'],
     ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
-    ['a key that stands twice', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
+    ['a duplicate key', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
     ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],
     [
       'a kind that is not served',
@@ -72,29 +72,25 @@ describe('what is wrong with the command or its input ends with 2, and says wher
       `${unknownKind}:3:7: The server has no kind Nope in x.io/v1.`,
     ],
     [
-      'a kind by its name',
+      'an unknown --resource',
       ['trace', '--resource', 'nopes', '--name', 'a'],
       'The API server has no resource type "nopes".',
     ],
     [
-      'another namespace',
+      'a namespace mismatch',
       ['trace', '-f', deployment, '-n', 'other'],
       `${deployment}:5:14: The namespace of the object`,
     ],
+    ['deleting a missing object', ['trace', '-f', deployment, '--operation', 'delete'], '"nope" not found'],
     [
-      'a deletion of what is not there',
-      ['trace', '-f', deployment, '--operation', 'delete'],
-      '"nope" not found',
-    ],
-    [
-      'a draft of another kind',
+      'a draft without a policy',
       ['audit', '-f', deployment],
       `${deployment}:1:1: The draft contains no policy, binding, parameter`,
     ],
-    ['a policy that is not there', ['audit', '--policy', 'nope'], 'Policy not found: “nope”.'],
-    ['a namespace that is not there', ['audit', '-n', 'shop,nope'], 'Namespace not found: “nope”.'],
+    ['an unknown policy', ['audit', '--policy', 'nope'], 'Policy not found: “nope”.'],
+    ['an unknown namespace', ['audit', '-n', 'shop,nope'], 'Namespace not found: “nope”.'],
   ])(
-    '%s',
+    'exits with 2 for %s',
     async (_what, args, message) => {
       const { code, stdout, stderr } = await run(...args)
       expect([code, stdout]).toEqual([2, ''])
@@ -107,7 +103,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
 })
 
 it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
-  'a cluster that does not answer is unknown: %s ends with 3',
+  '%s exits with 3 if the cluster is unreachable',
   async (...args) => {
     const { code, stdout, stderr } = await run(...args, '--kubeconfig', dead)
     expect([code, stdout]).toEqual([3, ''])
@@ -116,7 +112,7 @@ it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
   60_000,
 )
 
-it('an object that no server reads is denied', async () => {
+it('exits with 1 for an object over the request size limit', async () => {
   const { code, stdout } = await run('trace', '-f', huge)
   expect([code, stdout.split('\n')[1]]).toEqual([1, '  Denied with 413 RequestEntityTooLarge.'])
 }, 60_000)
@@ -125,7 +121,7 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ] as const)(
-  '%s ends a run within a second',
+  'exits promptly on %s',
   async (signal, code) => {
     const { child, ended } = spawnProgram(['audit'], folder)
     await new Promise<void>(resolve => {

@@ -10,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const explain = (...args: readonly string[]) => runCli(['explain', ...args], { home: folder })
 
-it('a field is told with its type, what is required, and the fields inside', async () => {
+it("prints a field's type, list keys and child fields", async () => {
   const { code, stdout } = await explain('deploy.spec.template.spec.containers')
   expect(code).toBe(0)
   expect(stdout).toMatch(/^Deployment in apps\/v1, field spec\.template\.spec\.containers$/m)
@@ -19,7 +19,7 @@ it('a field is told with its type, what is required, and the fields inside', asy
   expect(stdout).toMatch(/^ {2}name \(string, required\)$/m)
 }, 60_000)
 
-it('every field inside is named with --recursive', async () => {
+it('lists nested fields with --recursive', async () => {
   const { code, stdout } = await explain('deployments.apps.spec.strategy', '--recursive')
   expect(code).toBe(0)
   expect(stdout).toMatch(
@@ -31,7 +31,7 @@ it.each([
   [['deployments.spec.nothing'], /Field spec\.nothing not found\. Fields of spec: /],
   [['nothings'], /no resource type "nothings"/],
 ])(
-  '%j ends with 3 and says why',
+  'exits with 3 and prints the reason for %j',
   async (args, why) => {
     const { code, stdout, stderr } = await explain(...args)
     expect([code, stdout]).toEqual([3, ''])
@@ -44,7 +44,7 @@ it.each([
   [['deployments', '--api-version', 'apps/v9'], /does not serve Deployment in apps\/v9/],
   [['deployments..spec'], /segment is empty/],
 ])(
-  '%j is a wrong command and ends with 2',
+  'exits with 2 for the invalid arguments %j',
   async (args, why) => {
     const { code, stderr } = await explain(...args)
     expect(code).toBe(2)

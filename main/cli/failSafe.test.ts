@@ -35,7 +35,7 @@ it('refuses to apply while the settings are invalid, and leaves them unchanged',
 it.each([
   { args: ['contexts'], ids: ['sample'], patterns: ['*'] },
   { args: ['apply', '-f', '-', '--yes'], ids: [], patterns: [] },
-])('$args.0 names the read-only settings that match no context', async ({ args, ids, patterns }) => {
+])('$args.0 reports read-only settings that match no context', async ({ args, ids, patterns }) => {
   const typoHome = join(home, `typo-${args[0]}`)
   const folder = settingsFolder(isolatedEnv(typoHome), process.platform)
   const settings = { protectedIds: [...ids, '/config#prod '], protectedContexts: [...patterns, 'prod-.*'] }

@@ -40,7 +40,7 @@ describe('gatehouse findings', () => {
     ['--snapshot', '/nowhere/at-all'],
     ['--snapshot', '/tmp', '--context', 'a'],
     ['--nonsense'],
-  ])('a wrong command (%s %s %s) says why and ends with 2', async (...args) => {
+  ])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {
     const { code, stdout, stderr } = await run(...args)
     expect([code, stdout]).toEqual([2, ''])
     expect(stderr).toMatch(/error/)
@@ -48,15 +48,10 @@ describe('gatehouse findings', () => {
 
   it.each([
     // The snapshot has no namespaces or other kinds, so every result is incomplete.
-    ['ends with 3 where something could not be read, also without a threshold', dump, [], 3],
-    ['ends with 1 for what is as grave as the threshold', dump, ['--fail-on', 'high'], 1],
-    ['ends with 1 for what is graver', dump, ['--fail-on', 'low'], 1],
-    [
-      'ends with 3 where something could not be read and nothing is as grave',
-      healthy,
-      ['--fail-on', 'high'],
-      3,
-    ],
+    ['exits with 3 for an incomplete result without --fail-on', dump, [], 3],
+    ['exits with 1 for a finding at the threshold', dump, ['--fail-on', 'high'], 1],
+    ['exits with 1 for a finding above the threshold', dump, ['--fail-on', 'low'], 1],
+    ['exits with 3 for an incomplete result below the threshold', healthy, ['--fail-on', 'high'], 3],
   ])('%s', async (_rule, file, args, code) => {
     const ended = await run('--snapshot', file, ...args)
     expect([ended.code, ended.stderr.includes('incomplete: ')]).toEqual([code, true])
@@ -64,7 +59,7 @@ describe('gatehouse findings', () => {
     expect(ended.stdout).toMatch(file === dump ? /^\d+ findings? \(incomplete\)/ : /^Check incomplete/)
   })
 
-  it('prints JSON with a version, and gaps apart from findings', async () => {
+  it('prints versioned JSON with gaps separate from findings', async () => {
     const { stdout } = await run('--snapshot', dump, '-o', 'json')
     const { version, findings, gaps, omitted } = JSON.parse(stdout)
     expect([version, omitted]).toEqual([1, 0])
@@ -97,7 +92,7 @@ describe('gatehouse findings', () => {
     expect(results[0].locations[0].logicalLocations[0].fullyQualifiedName).toContain('replicas')
   })
 
-  it('a context that does not answer is unknown, not without findings', async () => {
+  it('exits with 3 if the cluster is unreachable', async () => {
     const config = join(folder, 'kubeconfig')
     writeFileSync(
       config,

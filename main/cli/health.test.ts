@@ -24,7 +24,7 @@ const documents = (...objects: readonly string[]) => objects.map(object => `---\
 writeFileSync(join(home, 'snapshot.yaml'), documents(good, bad, configMap))
 
 describe('health -f', { timeout: 30_000 }, () => {
-  it('judges each document in file order', async () => {
+  it('evaluates each document in file order', async () => {
     const { code, stdout } = await health('-f - -o json', documents(good, configMap, bad, manifest))
     expect(code).toBe(1)
     expect(JSON.parse(stdout)).toMatchObject({

@@ -66,7 +66,7 @@ it('is incomplete if the snapshot may lack policies, or has policies that are no
   expect(plugin.stdout).toMatch(/^Incomplete\./)
 })
 
-it('adds access and network checks to findings only when asked', async () => {
+it('adds access and network checks to findings only with --include', async () => {
   const extra = [
     '\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed, namespace: shop}\nspec: {policyTypes: [Egress]}',
     `

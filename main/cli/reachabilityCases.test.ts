@@ -53,7 +53,7 @@ describe('get on pods/exec', () => {
   it.each([
     ['v1.33.5', 0],
     ['v1.35.0', 1],
-  ])('is traced for the version of the Nodes, %s', async (version, exitCode) => {
+  ])('infers version %s from the Nodes when tracing', async (version, exitCode) => {
     const request = '--operation connect --resource pods --subresource exec --name runner -n ci'
     const { code, stdout } = await run(`trace ${request} --as bo --as-group support`, inVersion(version))
     expect([code, stdout]).toEqual([exitCode, expect.not.stringContaining('version is unknown')])

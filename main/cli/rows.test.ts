@@ -78,7 +78,7 @@ it.each([
   expect(tokens).toEqual(expected)
 })
 
-it('fails if a page that was requested early fails', async () => {
+it('fails if a prefetched page fails', async () => {
   const server = new ScriptedServer()
   server.script = (_, response) => {
     if (response.req.url?.includes('continue=')) response.statusCode = 410

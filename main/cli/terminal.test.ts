@@ -13,13 +13,13 @@ it.each([
   expect(terminalText(text)).toBe(expected)
 })
 
-it('escapes what is written to a stream', () => {
+it('escapes text written to a stream', () => {
   const stream = new PassThrough() as unknown as NodeJS.WriteStream
   escapeWrites(stream)
   stream.write('\u001B[2Jname\n')
   expect(String(stream.read())).toBe('⟨U+001B⟩[2Jname\n')
 })
 
-it('indents the further lines of a message', () => {
+it('indents continuation lines', () => {
   expect(hanging('denied\r\n0 findings\rok')).toBe('denied\n  0 findings ok')
 })

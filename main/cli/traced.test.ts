@@ -46,7 +46,7 @@ const traced = (steps: readonly TraceStep[]): TracedRequest => ({
   },
 })
 
-it('the JSON of one request has the documented fields, and that of several is a list', () => {
+it('prints the documented JSON fields, and a list for several requests', () => {
   const one = traced([step({ field: 'spec.validations[0]', status })])
   expect(traceJson([one])).toEqual({
     version: 1,
@@ -84,7 +84,7 @@ it('the JSON of one request has the documented fields, and that of several is a 
   expect(traceJson([one, one])).toMatchObject({ version: 1, traces: [{ version: 1 }, { version: 1 }] })
 })
 
-it('text begins with the verdict, and counts what had no say', () => {
+it('prints the verdict first, and counts unmatched and unreached steps', () => {
   const text = traceText(
     traced([
       step({}),
@@ -105,13 +105,13 @@ it('text begins with the verdict, and counts what had no say', () => {
   for (const part of ['Warnings', 'key: value', 'may not read', 'granted']) expect(text).toContain(part)
 })
 
-it('all steps are told where they are asked for', () => {
+it('lists unmatched steps with --all', () => {
   expect(traceText(traced([step({ name: 'other', outcome: 'notMatched' })]), true)).toContain(
     '·  does not match      other',
   )
 })
 
-it('a refusal that something before may prevent is told with it', () => {
+it('names the mutation that could prevent a denial', () => {
   const open = traced([
     step({ phase: 'mutatingWebhook', name: 'c', webhook: 'w.x', outcome: 'called', certainty: 'unknown' }),
     step({
@@ -141,10 +141,15 @@ it('prints the authorization reason unchanged in text and JSON', () => {
 })
 
 it.each([
-  ['as predicted', 'denied', [], 'The dry run matches the prediction.'],
-  ['where it was open', 'unknown', [], 'the dry run agrees with every step that was predicted'],
-  ['otherwise', 'denied', ['other words'], 'Differences from the prediction\n    other words'],
-] as const)('a dry run that went %s says so', (_how, predicted, differences, said) => {
+  ['matches the prediction', 'denied', [], 'The dry run matches the prediction.'],
+  ['resolves an unknown verdict', 'unknown', [], 'the dry run agrees with every step that was predicted'],
+  [
+    'differs from the prediction',
+    'denied',
+    ['other words'],
+    'Differences from the prediction\n    other words',
+  ],
+] as const)('reports a dry run that %s', (_how, predicted, differences, said) => {
   const one = traced([step({})])
   const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], took: 1 }
   const text = traceText({ ...one, predicted, check: { ...check, differences, trace: one.trace } }, false)

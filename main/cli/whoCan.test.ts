@@ -36,7 +36,7 @@ it.each([
   ['get nodes -n shop', []],
   ['delete ns', ['gil']],
   ['delete ns -n other', []],
-])('answers who-can %s', async (args, names) => {
+])('lists the subjects for who-can %s', async (args, names) => {
   const { code, stdout, stderr } = await whoCan(`${args} --assume-complete -o json`)
   expect(code).toBe(0)
   expect(stderr).not.toMatch(/warning|incomplete/)

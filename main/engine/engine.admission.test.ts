@@ -73,7 +73,7 @@ const traced = (over: Partial<TraceQuestion> = {}, on = context): Promise<TraceV
     isEnded,
   )
 
-test('a trace comes when all is read, and gives back what it watched', async () => {
+test('emits a trace once its dependencies have loaded, then releases its watches', async () => {
   const before = engine.watches.openCount
   const view = await traced()
   if (view.state !== 'traced') throw new Error(JSON.stringify(view))
@@ -84,7 +84,7 @@ test('a trace comes when all is read, and gives back what it watched', async () 
 })
 
 test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
-  'the way of a large object is that of a small one, its objects told as text: %s',
+  'traces a large object like a small one, but serializes its objects: %s',
   async operation => {
     const resource = { group: '', version: 'v1', resource: 'configmaps' }
     const text = (long: string) =>
@@ -116,8 +116,8 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
 )
 
 test.each([
-  ['YAML that is none', { object: { type: 'text', text: 'a: [\n' } }, { line: 1 }],
-  ['a key twice', { object: { type: 'text', text: 'kind: A\nkind: B\n' } }, { line: 2, column: 1 }],
+  ['malformed YAML', { object: { type: 'text', text: 'a: [\n' } }, { line: 1 }],
+  ['a duplicate key', { object: { type: 'text', text: 'kind: A\nkind: B\n' } }, { line: 2, column: 1 }],
   ['two objects', { object: { type: 'text', text: `${pod()}---\n${pod()}` } }, { line: 11 }],
   ['another kind', { object: { type: 'text', text: 'apiVersion: v1\nkind: Service\n' } }, { line: 1 }],
   [
@@ -132,12 +132,12 @@ test.each([
   ],
   ['no such subresource', { subresource: 'nothing' }, { error: { kind: 'gone' } }],
   [
-    'an update of nothing',
+    'an update of a missing object',
     { operation: 'UPDATE' },
     { error: { kind: 'gone', message: 'pods "x" not found' } },
   ],
   [
-    'a deletion of nothing',
+    'a deletion of a missing object',
     { operation: 'DELETE' },
     { error: { kind: 'gone', message: 'pods "x" not found' } },
   ],
@@ -146,11 +146,11 @@ test.each([
     { operation: 'DELETE', object: { type: 'stored' } },
     { error: { message: expect.stringContaining('Specify the name') } },
   ],
-] as const)('is no request: %s', async (_name, over, expected) => {
+] as const)('rejects an invalid request: %s', async (_name, over, expected) => {
   expect(await traced(over as Partial<TraceQuestion>)).toMatchObject({ state: 'invalid', ...expected })
 })
 
-test('an object as it is stored is sent again, and is deleted', async () => {
+test('traces an update, deletion and scale of a stored object', async () => {
   const deployments = { group: 'apps', version: 'v1', resource: 'deployments' }
   const about = {
     resource: deployments,
@@ -172,7 +172,7 @@ test('an object as it is stored is sent again, and is deleted', async () => {
   })
 })
 
-test('only a kind is enough for a trace, which is unknown then where content decides', async () => {
+test('traces a kind without an object, and does not report it as admitted', async () => {
   const view = await traced({ object: { type: 'unknown' }, namespace: 'shop' })
   expect(view).toMatchObject({
     state: 'traced',
@@ -180,12 +180,12 @@ test('only a kind is enough for a trace, which is unknown then where content dec
   })
 })
 
-test('another user is asked about by name', async () => {
+test('traces a request as another user', async () => {
   const view = await traced({ user: { username: 'somebody', groups: ['readers'] } })
   expect(JSON.stringify(view)).toContain('somebody')
 })
 
-test('values of a Secret do not leave', async () => {
+test('masks Secret values', async () => {
   const value = Buffer.from('open-sesame-4711').toString('base64')
   const text = `apiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: shop}\ndata: {key: ${value}}\nstringData: {plain: open-barley}\n`
   const view = await traced({
@@ -199,7 +199,7 @@ test('values of a Secret do not leave', async () => {
   expect(sent).toContain('fingerprint')
 })
 
-test('a dump is traced, and cannot be asked', async () => {
+test('traces against a snapshot but rejects a dry run', async () => {
   const file = join(folder, 'dump.yaml')
   writeFileSync(file, pod())
   const dump = await engine.dumps.add([file], { isRemembered: false })
@@ -219,7 +219,7 @@ function openAudit(over: object, notify: () => void): OpenState<never, AuditView
   return engine.handlers['admission.audit']({ context, ...over }, notify) as OpenState<never, AuditView>
 }
 
-test('an audit goes through the objects of the cluster, its file holds what it found, and nothing is left', async () => {
+test('audits the cluster, exports the findings and releases its resources', async () => {
   const before = engine.watches.openCount
   let close: () => void = () => undefined
   const view = await firstValue(notify => {
@@ -243,7 +243,7 @@ test('an audit goes through the objects of the cluster, its file holds what it f
   ).rejects.toThrow(/no longer available/)
 })
 
-test('a trial tells what a draft changes, and a draft that cannot be read where it is wrong', async () => {
+test('reports the effect of a draft policy, and the error position for an invalid draft', async () => {
   const draft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: few}
@@ -264,7 +264,7 @@ spec:
   expect(wrong).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
 })
 
-test('a scratchpad is evaluated against a request', async () => {
+test('evaluates playground input against a request', async () => {
   const evaluate = (scratch: { type: 'expression' | 'policy'; text: string }) =>
     engine.handlers['admission.evaluate']({ context, scratch, question: question() }, none)
   expect(await evaluate({ type: 'expression', text: 'object.spec.containers.size() > 1' })).toMatchObject({

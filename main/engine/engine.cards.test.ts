@@ -24,7 +24,7 @@ const names = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
   groups.flatMap(({ nodes }) => nodes.map(({ kind, title }) => `${kind}/${title}`))
 
 describe('workload cards', () => {
-  it('fold Pods, Services, configuration and policies until they are expanded or found', async () => {
+  it('collapse Pods, Services, configuration and policies until expanded or matched by a search', async () => {
     const context = await open([
       ...deployment('web', [running, running], { spec: reads('settings') }),
       ...[service('front', 'web'), policy('web'), object('ConfigMap/settings')],
@@ -42,7 +42,7 @@ describe('workload cards', () => {
     )
   })
 
-  it('show the cause of a problem, and do not link workloads through what they share', async () => {
+  it('show the cause of a problem, and do not link workloads through shared objects', async () => {
     const context = await open([
       ...deployment('a', [running], { spec: reads('shared', 'lost') }),
       ...deployment('b', [crashing], { spec: reads('shared') }),
@@ -54,7 +54,7 @@ describe('workload cards', () => {
     ])
   })
 
-  it('show a NetworkPolicy once if it cuts off an Ingress', async () => {
+  it('show a NetworkPolicy once if it blocks an Ingress', async () => {
     const backend = { service: { name: 'web', port: { number: 80 } } }
     const context = await open([
       ...deployment('web', [running]),
@@ -83,14 +83,14 @@ describe('workload cards', () => {
         { ...service('web', 'web', { type: 'LoadBalancer' }), status: { loadBalancer: {} } },
       ],
     ],
-  ])('are marked if a folded object is %s', async (state, items) => {
+  ])('are marked if a collapsed object is %s', async (state, items) => {
     expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.below).toBe(state)
   })
 
   it.each([
     [60, 1, 60],
     [61, 61, 0],
-  ])('of %i components form %i groups', async (count, groups, cards) => {
+  ])('split %i components into %i groups', async (count, groups, cards) => {
     const apps = Array.from({ length: count }, (_, index) => `app${index}`)
     const map = await namespaceMap(
       await open(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),

@@ -60,7 +60,7 @@ const configMap = (name: string): string =>
     data: { x: 'x'.repeat(500) },
   })
 
-it('opening a dump returns at once, connects while it is read, and lists like any context', async () => {
+it('opens a snapshot without blocking, then lists its objects', async () => {
   const context = await add(await write('a.json', configMap('one')))
   expect(engine.kubeconfig.find(context)).toMatchObject({ name: 'a.json', origin: 'snapshot' })
   await call('contexts.open', context)
@@ -76,7 +76,7 @@ it('opening a dump returns at once, connects while it is read, and lists like an
   expect([stateOf(context), statusOf(context)]).toEqual([undefined, { phase: 'closed' }])
 })
 
-it('closing while it is read ends the reading; opening again reads what is there then', async () => {
+it('cancels loading on close and rereads the files on reopen', async () => {
   const file = await write('a.json', configMap('one').repeat(50_000))
   const context = await add(file)
   await call('contexts.open', context)
@@ -89,7 +89,7 @@ it('closing while it is read ends the reading; opening again reads what is there
   expect(statusOf(context)).toMatchObject({ objects: 1 })
 })
 
-it('a dump that cannot be read is out of reach with the reason, and a retry reads it again', async () => {
+it('marks an unreadable snapshot unreachable and reloads it on retry', async () => {
   const context = await add(await write('a.json', 'nothing'))
   await call('contexts.open', context)
   await until(() => stateOf(context)?.phase === 'unreachable')
@@ -99,7 +99,7 @@ it('a dump that cannot be read is out of reach with the reason, and a retry read
   await until(() => stateOf(context)?.phase === 'ready')
 })
 
-it('dumps are remembered until they are removed, which closes them', async () => {
+it('persists snapshots across restarts, and closes them on removal', async () => {
   const context = await add(await write('a.json', configMap('one')))
   await engine.close()
   engine = await start()
@@ -122,27 +122,24 @@ const corpus = path.join(
   'corpus',
 )
 
-it.skipIf(!existsSync(corpus))(
-  'the policies and webhooks of the corpus are explained as those of a cluster are (skipped where it is not there)',
-  async () => {
-    const context = await add(corpus)
-    await call('contexts.open', context)
-    await until(() => stateOf(context)?.phase === 'ready')
-    const policies = engine.handlers['admission.policies']({ context }, () => undefined)
-    const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)
-    let text = ''
-    await until(() => {
-      const [first, second] = [policies.take(), webhooks.take()]
-      text += first === undefined ? '' : JSON.stringify(first)
-      text += second === undefined ? '' : JSON.stringify(second)
-      return [
-        'authorino-restrict-spec-fields',
-        'default-pod-security-configurable',
-        'cert-manager-webhook',
-        'aws-load-balancer-webhook',
-      ].every(name => text.includes(name))
-    })
-    policies.close()
-    webhooks.close()
-  },
-)
+it.skipIf(!existsSync(corpus))('loads the policies and webhooks of the corpus', async () => {
+  const context = await add(corpus)
+  await call('contexts.open', context)
+  await until(() => stateOf(context)?.phase === 'ready')
+  const policies = engine.handlers['admission.policies']({ context }, () => undefined)
+  const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)
+  let text = ''
+  await until(() => {
+    const [first, second] = [policies.take(), webhooks.take()]
+    text += first === undefined ? '' : JSON.stringify(first)
+    text += second === undefined ? '' : JSON.stringify(second)
+    return [
+      'authorino-restrict-spec-fields',
+      'default-pod-security-configurable',
+      'cert-manager-webhook',
+      'aws-load-balancer-webhook',
+    ].every(name => text.includes(name))
+  })
+  policies.close()
+  webhooks.close()
+})

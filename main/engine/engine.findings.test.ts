@@ -136,37 +136,33 @@ async function dump(name: string, content: string): Promise<string> {
   return engine.dumps.add([file], { isRemembered: false })
 }
 
-describe('the findings of a dump', () => {
+describe('findings in a snapshot', () => {
   it.each([
-    ['fits', (): string => authority.issue('DNS:hook.acme.svc').cert, []],
+    ['is valid', (): string => authority.issue('DNS:hook.acme.svc').cert, []],
     [
-      'has another name',
+      'has the wrong name',
       (): string => authority.issue('DNS:hook.other.svc').cert,
       ['serving-certificate-name'],
     ],
     [
-      'is of another authority',
+      'is signed by another CA',
       (): string => other.issue('DNS:hook.acme.svc').cert,
       ['serving-certificate-untrusted'],
     ],
     [
-      'has ended',
+      'has expired',
       (): string => authority.issue('DNS:hook.acme.svc', { isExpired: true }).cert,
       ['serving-certificate-expires'],
     ],
-    [
-      'is one of another purpose, which tells nothing',
-      (): string => other.issue('DNS:metrics.acme.svc').cert,
-      [],
-    ],
-    ['is none', (): string => 'no certificate', []],
-  ] as const)('tell where the serving certificate %s', async (name, serving, expected) => {
+    ['is unrelated to the webhook', (): string => other.issue('DNS:metrics.acme.svc').cert, []],
+    ['is malformed', (): string => 'no certificate', []],
+  ] as const)('checks a serving certificate that %s', async (name, serving, expected) => {
     const view = await settled(await dump(name.replaceAll(/\W/g, ''), cluster(serving())))
     expect(view.findings.map(({ id }) => id).filter(id => id.startsWith('serving-'))).toEqual(expected)
     expect(JSON.stringify(view)).not.toContain(base64('key'))
   })
 
-  it('tell of expressions that fail on its objects', async () => {
+  it('reports expressions that fail on existing objects', async () => {
     const view = await settled(await dump('trials', cluster(authority.issue('DNS:hook.acme.svc').cert)))
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
@@ -174,7 +170,7 @@ describe('the findings of a dump', () => {
     expect(view.trials).toEqual({ done: 1, wanted: 1 })
   })
 
-  it('find a failing expression in a namespace beyond the first objects of the cluster', async () => {
+  it('finds a failing expression in a namespace beyond the first page of objects', async () => {
     const others = Array.from({ length: 60 }, (_, at) => object('v1', 'ConfigMap', `c${at}`, {}, 'a'))
     const narrowed = cluster('')
       .replace('  policyName: p', '$&\n  matchResources: {namespaceSelector: {matchLabels: {team: acme}}}')
@@ -190,7 +186,7 @@ describe('the findings of a dump', () => {
     expect(view.findings.find(({ id }) => id === 'expression-fails')?.objects[1]?.ref.name).toBe('bare')
   })
 
-  it('say which kinds it does not hold, and find nothing missing for want of them', async () => {
+  it('notes kinds absent from the snapshot instead of reporting missing objects', async () => {
     const lone = stringify(
       object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
         metadata: { name: 'b' },
@@ -212,8 +208,8 @@ async function quiet(): Promise<number> {
   }
 }
 
-describe('the findings of the sample cluster', () => {
-  it('are those of its faults, with engines and health, and leave nothing open', async () => {
+describe('findings in the sample cluster', () => {
+  it('reports the known problems, engines and webhook health without leaking watches', async () => {
     await settled('sample')
     // Baseline: the watches that any open context has.
     const before = await quiet()
@@ -247,8 +243,8 @@ async function asked(context: string): Promise<readonly string[]> {
   }
 }
 
-describe('what findings read', () => {
-  it('includes metrics, but no Secret until the user asks', async () => {
+describe('requests made for findings', () => {
+  it('reads metrics, but reads Secrets only after the user opts in', async () => {
     const context = await dump('reads', cluster(authority.issue('DNS:hook.acme.svc').cert))
     await engine.contexts.open(context)
     const openState = () => engine.handlers['admission.findings']({ context }, () => undefined)

@@ -16,7 +16,7 @@ const read = (name: string) =>
 const describeHealth = (object: KubeObject): string =>
   `${healthOf(object).state}: ${healthLabel(healthOf(object))}`
 
-it('calls a Pod completed only in phase Succeeded', () => {
+it('reports a Pod as completed only in phase Succeeded', () => {
   const pods = read('pods')
   const succeeded = { ...pods[2], status: { ...pods[2].status, phase: 'Succeeded' } }
   expect([...pods, succeeded].map(describeHealth)).toEqual([
@@ -27,7 +27,7 @@ it('calls a Pod completed only in phase Succeeded', () => {
   ])
 })
 
-it('gives those Pods the same health in a list', async () => {
+it('reports the same Pod health in a list', async () => {
   const home = mkdtempSync(join(tmpdir(), 'health-'))
   const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home } })
   onTestFinished(() => engine.close().then(() => rmSync(home, { recursive: true })))
@@ -76,7 +76,7 @@ it.each([
     )
 })
 
-it('requires only the PVCs of volumes that no container mounts', () => {
+it('treats unmounted volumes as optional, except for PVCs', () => {
   const [deployment] = read('unused-volume')
   const { spec } = deployment.spec.template
   const required = () => referencesOf(deployment).flatMap(({ name, isOptional }) => (isOptional ? [] : name))

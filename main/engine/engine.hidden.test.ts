@@ -79,15 +79,18 @@ async function lastOf<Value>(
   }
 }
 
-test.each(['UPDATE', 'DELETE', 'CREATE'] as const)('a trace of %s', async operation => {
-  const view = await lastOf<TraceView>(
-    notify =>
-      engine.handlers['admission.trace']({ context, question: question({ operation }) }, notify) as never,
-    ({ state }) => state !== 'reading',
-  )
-  expect(view.state).toBe('traced')
-  expect(leaksIn(view)).toEqual([])
-})
+test.each(['UPDATE', 'DELETE', 'CREATE'] as const)(
+  'does not leak Secret values in a trace of %s',
+  async operation => {
+    const view = await lastOf<TraceView>(
+      notify =>
+        engine.handlers['admission.trace']({ context, question: question({ operation }) }, notify) as never,
+      ({ state }) => state !== 'reading',
+    )
+    expect(view.state).toBe('traced')
+    expect(leaksIn(view)).toEqual([])
+  },
+)
 
 test.each([
   "object.data['tls.key'] == 'x'",
@@ -99,19 +102,19 @@ test.each([
   "object.data[object.data['tls.key']]",
   "quantity(object.data['tls.key']).isInteger()",
   "oldObject.data['tls.key'].split('=')",
-])('an evaluation of %s', async text => {
+])('does not leak Secret values when evaluating %s', async text => {
   const scratch = { type: 'expression', text } as const
   const answer = await engine.handlers['admission.evaluate']({ context, scratch, question: question() }, none)
   expect(answer).toMatchObject({ state: 'evaluated', expressions: [{ issues: [] }] })
   expect(leaksIn(answer)).toEqual([])
 })
 
-test('a check with the server', async () => {
+test('does not leak Secret values in a dry run', async () => {
   const answer = await engine.handlers['admission.check']({ context, question: question() }, none)
   expect(leaksIn(answer)).toEqual([])
 })
 
-test('the text and the JSON of the command line', async () => {
+test('does not leak Secret values in CLI text or JSON output', async () => {
   const api = engine.contexts.get(context)
   const check = await engine.traces.check(api, question(), none)
   const { trace, request } = await engine.traces.trace(api, question(), none)
@@ -133,7 +136,7 @@ spec:
   - expression: "!('tls.key' in object.data) || quantity(object.data['tls.key']).isInteger()"
 `
 
-test('an audit of Secrets and all its files', async () => {
+test('does not leak Secret values in an audit or its exports', async () => {
   const view = await lastOf<AuditView>(
     notify => engine.handlers['admission.audit']({ context, draft, namespaces: ['shop'] }, notify) as never,
     ({ state }) => !['reading', 'running'].includes(state),

@@ -83,7 +83,7 @@ async function bundleTexts(hidesNames: boolean): Promise<string> {
   return [...shown, gunzipSync(readFileSync(path)).toString('utf8')].join('\n')
 }
 
-test('a support bundle has neither drafts nor values of the journal', async () => {
+test('excludes drafts and history values from support bundles', async () => {
   // Sanity check: the markers were written to disk.
   const { first, second, draft, secret } = planted
   for (const value of [first, second, draft]) expect(onDisk()).toContain(value)
@@ -96,7 +96,7 @@ test('a support bundle has neither drafts nor values of the journal', async () =
   }
 })
 
-test('what is stored tells of drafts and journal, and clearing them leaves nothing of them', async () => {
+test('lists drafts and history as stored data, and clears them completely', async () => {
   const { handlers } = engine
   const stored = async (what: string) =>
     (await handlers['settings.stored']({}, none)).find(item => item.what === what)

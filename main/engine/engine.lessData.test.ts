@@ -154,7 +154,7 @@ it('covers or exempts every stream and command', () => {
   expect(listed.sort()).toEqual([...streams, ...commands].sort())
 })
 
-it('gets a definite answer to every question without a fault', async () => {
+it('returns a definite result for every probe when no fault is injected', async () => {
   const answers = await fullCluster()
   const isDefinite = ([key, verdict]: [string, unknown]) =>
     key !== '0' && verdict != null && verdict !== 'unknown'
@@ -165,7 +165,7 @@ it('gets a definite answer to every question without a fault', async () => {
 }, 180_000)
 
 it.each(faults)(
-  'gives no different definite answer: $type $target',
+  'does not contradict the full-data results: $type $target',
   async fault => {
     const isSnapshot = fault.type === 'corrupt'
     const full = await (isSnapshot ? fullSnapshot() : fullCluster())

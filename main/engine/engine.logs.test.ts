@@ -92,7 +92,7 @@ const deployment = (namespace: string, name: string): LogTarget => ({
 describe('the sample cluster', () => {
   beforeAll(async () => void (await engine.contexts.open(sampleEntry.id)))
 
-  it('writes believable lines, the pods of a Deployment together, and goes on', async () => {
+  it("merges a Deployment's Pod logs in time order, follows them and saves them", async () => {
     const { until, session } = follow(sampleEntry.id, deployment('shop', 'web'))
     const begun = await until(
       ({ held, sources }) => held >= 60 && sources.every(({ phase }) => phase === 'live'),
@@ -113,7 +113,7 @@ describe('the sample cluster', () => {
     expect((await readFile(saved.path, 'utf8')).split('\n')[0]).toMatch(/^\d{4}-\S+Z web-\S+ web \S/)
   })
 
-  it('has the same lines whenever it is asked', async () => {
+  it('returns the same lines on every read', async () => {
     const read = async () => {
       const { until, stream } = follow(sampleEntry.id, selected('shop', 'app.kubernetes.io/name=cart'), {
         follow: false,
@@ -140,7 +140,7 @@ describe('the sample cluster', () => {
   })
 
   it.each([
-    ['catalog', 'JSON of Go', /^\{"level":"(?:info|warn|error)"/],
+    ['catalog', 'Go-style JSON', /^\{"level":"(?:info|warn|error)"/],
     ['search', 'Java', /^\S+ \S+\s+(?:INFO|WARN|ERROR) 1 --- \[search\]|^java|^\t|^Caused by/],
   ])('%s writes %s', async (name, _what, form) => {
     const { until } = follow(sampleEntry.id, selected('shop', `app.kubernetes.io/name=${name}`))
@@ -148,7 +148,7 @@ describe('the sample cluster', () => {
     expect(textsOf(frame).every(text => form.test(text))).toBe(true)
   })
 
-  it('has colours, carriage returns and klog lines', async () => {
+  it('parses colors and klog lines', async () => {
     const agent = follow(sampleEntry.id, selected('platform', 'app.kubernetes.io/name=log-agent'))
     const colored = await agent.until(({ held }) => held >= 30)
     expect(
@@ -159,7 +159,7 @@ describe('the sample cluster', () => {
     expect((await guard.until(({ held }) => held >= 20)).levels.none).toBeUndefined()
   })
 
-  it('a container that crashes again and again has its stack trace, and an earlier run', async () => {
+  it('shows the stack trace and previous log of a crash-looping container', async () => {
     const target = deployment('payments', 'fraud-check')
     const { until } = follow(sampleEntry.id, target)
     const frame = await until(({ sources, held }) => sources[0]?.phase === 'waiting' && held > 0)
@@ -169,7 +169,7 @@ describe('the sample cluster', () => {
     await previous.until(({ sources, held }) => sources[0]?.phase === 'ended' && held > 0)
   })
 
-  it('an image that cannot be pulled is waited for, in words', async () => {
+  it('reports a container that is waiting on ImagePullBackOff', async () => {
     const { until } = follow(sampleEntry.id, deployment('platform', 'image-verifier'))
     const frame = await until(({ sources }) => sources.length === 2)
     expect(frame.sources[0]).toMatchObject({
@@ -178,7 +178,7 @@ describe('the sample cluster', () => {
     })
   })
 
-  it('an object without pods says so, and one that is not there too', async () => {
+  it('reports an object that has no Pods or does not exist', async () => {
     const service = follow(sampleEntry.id, {
       type: 'object',
       ref: {
@@ -193,7 +193,7 @@ describe('the sample cluster', () => {
     expect((await none.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain('none')
   })
 
-  it('a filter that is no pattern is refused when the log is opened', () => {
+  it('rejects an invalid regular expression filter', () => {
     const filter = { ...view.filter, text: '(', isPattern: true }
     expect(() =>
       engine.handlers['logs.follow'](
@@ -210,7 +210,7 @@ describe('the sample cluster', () => {
   })
 })
 
-describe('a dump', () => {
+describe('snapshots', () => {
   const podOf = (name: string, containers: readonly string[]): string =>
     JSON.stringify({
       apiVersion: 'v1',
@@ -243,7 +243,7 @@ describe('a dump', () => {
     return context
   }
 
-  it('that is a must-gather shows the logs that it has, with their times, and says which it has not', async () => {
+  it('reads timestamped must-gather logs and reports missing ones', async () => {
     const root = 'namespaces/shop/pods/web/app/app/logs'
     const context = await opened('must-gather', {
       'namespaces/shop/pods/web/web.json': podOf('web', ['app', 'sidecar']),
@@ -270,7 +270,7 @@ describe('a dump', () => {
     expect(textsOf(await previous.until(({ held }) => held === 1))).toEqual(['before'])
   })
 
-  it('of kubectl cluster-info has the logs of all containers of a pod in one file', async () => {
+  it('splits kubectl cluster-info logs by container', async () => {
     const part = (container: string, text: string): string =>
       `==== START logs for container ${container} of pod shop/web ====\n${text}==== END logs for container ${container} of pod shop/web ====\n`
     const context = await opened('cluster-info', {

@@ -21,7 +21,7 @@ import {
 
 setUpEngine()
 
-describe('the map of an object', () => {
+describe('object map', () => {
   const web = [
     ...deployment('web', [running, running, crashing], { spec: reads('env', 'lost') }),
     object('ConfigMap/env'),
@@ -33,7 +33,7 @@ describe('the map of an object', () => {
     }),
   ]
 
-  it('shows children, references and users, and keeps own health apart from the worst below', async () => {
+  it('shows children, references and dependents, and separates own health from descendant health', async () => {
     const context = await open(web)
     const watches = engine.watches.openCount
     const map = await objectMap(context, 'Deployment/web')
@@ -60,7 +60,7 @@ describe('the map of an object', () => {
     expect(edges(await objectMap(context, 'ConfigMap/env'))).toEqual(['Deployment/web reads ConfigMap/env'])
   })
 
-  it('does not call an object missing if its kind could not be read', async () => {
+  it('does not report an object as missing if its kind could not be read', async () => {
     const map = await objectMap(
       await open(deployment('web', [running], { spec: reads('env') })),
       'Deployment/web',
@@ -84,7 +84,7 @@ describe('the map of an object', () => {
     expect(edges(map)).toContain('ReplicaSet/web-1 owns Pod/web-1-2')
   })
 
-  it('follows a StatefulSet to its volumes, and a custom resource to whatever it owns', async () => {
+  it('links a StatefulSet to its volumes, and a custom resource to the objects it owns', async () => {
     const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data-0' } }]
     const context = await open([
       object('Shop/s'),
@@ -125,7 +125,7 @@ describe('the map of an object', () => {
   })
 })
 
-describe('the map of a namespace', () => {
+describe('namespace map', () => {
   const helm = { 'meta.helm.sh/release-name': 'checkout', 'meta.helm.sh/release-namespace': 'shop' }
   const tracked = (name: string) => ({
     'argocd.argoproj.io/tracking-id': `search:apps/Deployment:shop/${name}`,
@@ -148,7 +148,7 @@ describe('the map of a namespace', () => {
     object('ConfigMap/shared', { labels: { 'app.kubernetes.io/instance': 'common' } }),
   ]
 
-  it('groups by release, GitOps object or label, and expands only what fails', async () => {
+  it('groups by release, GitOps object or label, and expands only failing groups', async () => {
     const map = await namespaceMap(await open(items), { expanded: ['apps/Deployment|shop/api'] })
     expect(
       map.groups.map(each => [each.title, each.application?.source, each.state, each.count, each.isExpanded]),
@@ -228,7 +228,7 @@ describe('the map of a namespace', () => {
 })
 
 describe('problems', () => {
-  it('ignores failures that are history, and references that are optional or unused', async () => {
+  it('ignores past failures, and references that are optional or unused', async () => {
     const job = (name: string, type: string, hours: number) =>
       object(`Job/${name}`, {
         owner: 'CronJob/report',
@@ -268,7 +268,7 @@ describe('problems', () => {
     expect(await problems(context)).toMatchObject([{ state: 'unknown', responsible: { name: 'draft' } }])
   })
 
-  it('blames a failed node once, and an Argo CD Application on its workload', async () => {
+  it('attributes workload and Argo CD Application failures to a single failed node', async () => {
     const conditions = [{ type: 'Ready', status: 'False', lastTransitionTime: hoursAgo(1) }]
     const onNode = { spec: podSpec({ nodeName: 'n1' }) }
     const lost = { ...running, conditions }

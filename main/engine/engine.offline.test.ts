@@ -91,7 +91,7 @@ it.each(variants)(
   },
 )
 
-it('remembers the assumption, and lets a command override it without changing the settings', async () => {
+it('persists assumeComplete, and lets a command override it without changing the settings', async () => {
   const other = await start()
   try {
     expect(other.dumps.isComplete(api.context)).toBe(true)

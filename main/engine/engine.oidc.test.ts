@@ -70,7 +70,7 @@ test('a valid ID token is used without contacting the issuer or writing the file
   expect([issuer.connections, fs.statSync(file).mtimeMs]).toEqual([0, mtimeMs])
 })
 
-test('concurrent clients spend the refresh token once', async () => {
+test('concurrent clients use the refresh token only once', async () => {
   const clients = await Promise.all([connect(), connect(), connect()])
   expect(clients.map(({ state }) => state.phase)).toEqual(['ready', 'ready', 'ready'])
   expect([issuer.refreshes, lastToken()]).toEqual([1, issuer.idToken])

@@ -33,7 +33,7 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true })
 })
 
-test('refuses a reviewed change once the settings break, and applies it after the repair', async () => {
+test('rejects a planned write while the settings are invalid, and accepts it once they are fixed', async () => {
   const api = await engine.contexts.open(sampleEntry.id)
   await expect.poll(() => api.discovery.get().readAt).toBeGreaterThan(0)
   const plan = await engine.handlers['writes.plan'](
@@ -60,12 +60,12 @@ test('refuses a reviewed change once the settings break, and applies it after th
 })
 
 test.each([
-  ['the settings break', broken],
+  ['the settings become invalid', broken],
   [
     'another path is marked read-only',
     JSON.stringify({ protectedIds: [`${join(home, 'kube/config')}#live-eu`] }),
   ],
-])('the guard of an open session refuses a confirmed write once %s', async (_name, settings) => {
+])('rejects a confirmed write on an open session after %s', async (_name, settings) => {
   const { session } = await engine.contexts.open(`${join(home, 'kk/config')}#live-eu`)
   expect(session.isProtected).toBe(false)
   writeFileSync(file, settings)

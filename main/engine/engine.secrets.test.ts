@@ -193,7 +193,7 @@ function execUser(
 
 function users(): readonly User[] {
   const stderr = plant('exec stderr')
-  const garbage = plant('exec stdout that is no credential')
+  const garbage = plant('invalid exec stdout')
   const execToken = plant('exec token')
   const half = Math.floor(stderr.length / 2)
   const tokenFile = join(folder, 'token')
@@ -433,7 +433,7 @@ async function everythingThatLeaves(): Promise<ReadonlyMap<string, string>> {
   return found
 }
 
-test('no planted credential reaches the log, the timings or a support bundle, in any spelling', async () => {
+test('does not leak credentials into the log, timings or support bundles in any encoding', async () => {
   await exercise()
   const texts = await everythingThatLeaves()
   // Sanity check: an empty log would pass trivially.
@@ -456,7 +456,7 @@ test('no planted credential reaches the log, the timings or a support bundle, in
   expect(found).toEqual([])
 }, 30_000)
 
-test('with names hidden, no name of a context, a cluster, a user, a server or a folder is in the bundle', async () => {
+test('omits context, cluster, user, server and folder names from an anonymized bundle', async () => {
   const { handlers } = engine
   await handlers['settings.change']({ contextAliases: { sample: 'Acme billing' } }, quiet)
   const preview = await handlers['diagnostics.prepareBundle']({ hidesNames: true }, quiet)

@@ -24,7 +24,7 @@ function withoutTemporaryFolder(): void {
 }
 
 test.skipIf(process.platform === 'win32')(
-  'a sample cluster that could not start is started by the next opening',
+  'retries a failed sample cluster start on the next open',
   async () => {
     withoutTemporaryFolder()
     await expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
@@ -36,7 +36,7 @@ test.skipIf(process.platform === 'win32')(
 )
 
 test.skipIf(process.platform === 'win32')(
-  'an engine whose sample cluster could not start closes in order',
+  'closes cleanly after the sample cluster fails to start',
   async () => {
     withoutTemporaryFolder()
     const opening = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)

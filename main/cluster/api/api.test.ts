@@ -109,7 +109,7 @@ function serve(documents: Readonly<Record<string, unknown>>, tag = ''): void {
   }
 }
 
-test('aggregated discovery gives resources, subresources, preferred versions and what failed', async () => {
+test('parses resources, subresources, preferred versions and failures from aggregated discovery', async () => {
   serve({ '/api': core, '/apis': things })
   const api = open()
   const { resources, failures } = await discovered(api)
@@ -134,7 +134,7 @@ test('aggregated discovery gives resources, subresources, preferred versions and
   expect(api.find({ group: '', version: 'v9', resource: 'pods' })).toBeNull()
 })
 
-test('a server without aggregation is read group by group; one that fails is named', async () => {
+test('falls back to legacy discovery and reports failed groups', async () => {
   serve({
     '/api': { kind: 'APIVersions', versions: ['v1'] },
     '/apis': {
@@ -178,7 +178,7 @@ test('a server without aggregation is read group by group; one that fails is nam
   expect(failures).toMatchObject([{ groupVersion: 'metrics.k8s.io/v1beta1', error: { kind: 'serverFault' } }])
 })
 
-test('one of the two roots that fails does not cost the other, and what was known stays', async () => {
+test('keeps the other root and cached results when /api or /apis fails', async () => {
   serve({ '/api': core, '/apis': 500 })
   const api = open()
   expect(await discovered(api)).toMatchObject({
@@ -195,7 +195,7 @@ test('one of the two roots that fails does not cost the other, and what was know
   ])
 })
 
-test('an unchanged discovery costs two 304s and tells nobody; a changed one is told', async () => {
+test('uses ETags and notifies subscribers only when discovery changes', async () => {
   const complete = aggregated([
     {
       metadata: { name: 'acme.com' },
@@ -233,7 +233,7 @@ test.each([
   [[]],
   ['x'],
   [null],
-])('discovery of an odd shape (%j) breaks nothing', async document => {
+])('tolerates a malformed discovery document: %j', async document => {
   serve({
     '/api': document === null ? {} : document,
     '/apis': { ...(document as object), kind: 'APIGroupDiscoveryList' },
@@ -241,7 +241,7 @@ test.each([
   await discovered(open())
 })
 
-test('discovery is read again every minute', async () => {
+test('refreshes discovery every minute', async () => {
   clock = new TestClock(1000)
   serve({ '/api': core, '/apis': things })
   await discovered(open())
@@ -273,7 +273,7 @@ test.each([
     { namespace: 'a', name: 'b', subresource: 'log' },
     '/api/v1/namespaces/a/pods/b/log',
   ],
-])('the path of %j %j', (of, place, expected) => {
+])('builds the path for %j %j', (of, place, expected) => {
   expect(resourcePath(of, place)).toBe(expected)
 })
 
@@ -286,19 +286,19 @@ test.each([
   [{ namespace: 'a/services/x', name: 'b' }],
   [{ namespace: '..', name: 'b' }],
   [{ name: 'b', subresource: 'proxy/x' }],
-])('there is no path of %j: a server would read it as another one', place => {
+])('rejects the unsafe path segments %j', place => {
   const of = { group: '', version: 'v1', resource: 'services' }
   expect(() => resourcePath(of, place)).toThrow(/is not a valid name/)
 })
 
-test('an object whose name is no name is not asked for', async () => {
+test('sends no request for an invalid object name', async () => {
   const resource = { group: '', version: 'v1', resource: 'services' }
   const wanted = { context: 'a' as never, resource, namespace: 'shop', name: 'web/proxy/shutdown' }
   await expect(open().get(wanted as never)).rejects.toMatchObject({ body: { kind: 'invalid' } })
   expect(server.to('/api/v1/namespaces/shop')).toEqual([])
 })
 
-test('lists give items their kind, pages and selectors; an object of no shape is refused', async () => {
+test('lists with selectors, paging and item kinds, and rejects malformed objects', async () => {
   server.answer = ({ url }, response) => {
     if (url.startsWith('/api/v1/namespaces/a/pods/odd')) return json(response, 200, [])
     if (!url.startsWith('/api/v1/namespaces/a/pods')) return false
@@ -325,7 +325,7 @@ test('lists give items their kind, pages and selectors; an object of no shape is
   })
 })
 
-test('a schema comes with all that it refers to, and its document once', async () => {
+test('returns a schema with its references and caches the document', async () => {
   const ref = (name: string) => ({ $ref: `#/components/schemas/${name}` })
   serve({
     '/openapi/v3': {
@@ -383,7 +383,7 @@ test('finds the namespaces in which a verb is allowed', async () => {
   ).toEqual(['shop'])
 })
 
-test('what closed leaves no timer and no socket', async () => {
+test('leaves no timers or sockets after close', async () => {
   serve({ '/api': core, '/apis': things })
   const api = open()
   await discovered(api)

@@ -14,22 +14,26 @@ const said = (...items: unknown[]) => withConditions([failure], { items })[0]?.e
 
 test.each([
   [
-    'the condition and the service are named',
+    'includes the Service and the condition message',
     service([down]),
     /Service kube-system\/metrics.*: no endpoints/,
   ],
-  ['the reason stands in for a message', service([{ ...down, message: '' }]), /MissingEndpoints/],
-  ['nothing at all is said to be nothing', service([{ type: 'Available', status: 'False' }]), /no reason/],
-  ['without a service there is another server', service([down], null), /an extension API server/],
-  ['what is available explains nothing', service([{ ...down, status: 'True' }]), /^stale$/],
-  ['another condition explains nothing', service([{ ...down, type: 'Other' }]), /^stale$/],
-  ['odd shapes explain nothing', service('none'), /^stale$/],
-  ['odd items explain nothing', null, /^stale$/],
+  ['falls back to the reason', service([{ ...down, message: '' }]), /MissingEndpoints/],
+  [
+    'handles a condition without a reason or message',
+    service([{ type: 'Available', status: 'False' }]),
+    /no reason/,
+  ],
+  ['handles an APIService without a Service', service([down], null), /an extension API server/],
+  ['ignores an available APIService', service([{ ...down, status: 'True' }]), /^stale$/],
+  ['ignores other conditions', service([{ ...down, type: 'Other' }]), /^stale$/],
+  ['ignores malformed conditions', service('none'), /^stale$/],
+  ['ignores malformed items', null, /^stale$/],
 ] as const)('%s', (_what, item, words) => {
   expect(said(item)).toMatch(words)
 })
 
-test('other failures stay as they are', () => {
+test('leaves unrelated failures unchanged', () => {
   const other = { ...failure, groupVersion: 'a/v1' }
   expect(withConditions([other], { items: [service([down])] })).toEqual([other])
   expect(withConditions([failure], 'nonsense')).toEqual([failure])

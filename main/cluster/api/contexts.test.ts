@@ -85,7 +85,7 @@ afterEach(async () => {
 const id = (name: string) => kubeconfig.list.get().contexts.find(entry => entry.name === name)!.id
 const phase = (name: string) => contexts.sessions.get().find(state => state.context === id(name))?.phase
 
-test('listing contacts nobody and runs no plugin; opening one contacts that one', async () => {
+test('connects only to the opened context, and runs no plugin while listing', async () => {
   await new Promise(resolve => setTimeout(resolve, 300))
   expect(servers.map(({ connections }) => connections)).toEqual([0, 0, 0])
   expect(runs()).toBe(false)
@@ -96,7 +96,7 @@ test('listing contacts nobody and runs no plugin; opening one contacts that one'
   expect(runs()).toBe(false)
 })
 
-test('opening is remembered, opening again is the same, closing releases everything', async () => {
+test('records the open, reuses the client, and releases everything on close', async () => {
   const [api, again] = await Promise.all([contexts.open(id('c0')), contexts.open(id('c0'))])
   expect(again).toBe(api)
   expect(contexts.get(id('c0'))).toBe(api)
@@ -110,14 +110,14 @@ test('opening is remembered, opening again is the same, closing releases everyth
   await expect.poll(() => servers[0]?.openSockets).toBe(0)
 })
 
-test('a changed kubeconfig is taken up by the open context', async () => {
+test('applies changed credentials to an open context', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), config('two'))
   await expect.poll(() => servers[0]?.seen.at(-1)?.headers.authorization).toBe('Bearer two')
 })
 
-test('a change that concerns another context leaves the open one alone', async () => {
+test('does not reconnect when another context changes', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), config('one').replace('tokenFile: missing', 'token: other'))
@@ -128,7 +128,7 @@ test('a change that concerns another context leaves the open one alone', async (
 const change = (name: string) =>
   contexts.sessions.get().find(state => state.context.endsWith(`#${name}`))?.entryChange
 
-test('new credentials are said; the same written again says nothing', async () => {
+test('reports changed credentials, but not a rewrite with the same entry', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
@@ -139,7 +139,7 @@ test('new credentials are said; the same written again says nothing', async () =
   await expect.poll(() => change('c0')).toMatchObject({ type: 'taken', parts: ['credentials'] })
 })
 
-test('an entry that leads elsewhere is said and not followed, until it is as before', async () => {
+test('reports a changed server and switches to it only after a reopen', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   const elsewhere = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
@@ -158,7 +158,7 @@ test('an entry that leads elsewhere is said and not followed, until it is as bef
   expect(servers[2]?.connections).toBeGreaterThan(0)
 })
 
-test('an entry that was never reached is followed wherever it leads', async () => {
+test('applies a changed server if the context never connected', async () => {
   const broken = config('one').replace(`:${servers[0]?.port}"`, ':1"')
   writeFileSync(at('config'), broken)
   await expect.poll(() => kubeconfig.find(id('c0'))?.server).toContain(':1')
@@ -168,7 +168,7 @@ test('an entry that was never reached is followed wherever it leads', async () =
   await expect.poll(() => phase('c0')).toBe('ready')
 })
 
-test('a context that left its file goes on until closed, and its new name is told', async () => {
+test('keeps a removed context connected and detects a rename', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   const open = contexts.sessions.get()[0]!.context
@@ -185,7 +185,7 @@ test('a context that left its file goes on until closed, and its new name is tol
   expect(contexts.sessions.get()).toEqual([])
 })
 
-test('namespaces of earlier use are candidates, and protection by id holds at once', async () => {
+test('applies namespace and read-only settings to an open session', async () => {
   const { session } = await contexts.open(id('c0'))
   expect(session.namedNamespaces()).toEqual(['default'])
   settings.change({
@@ -199,7 +199,7 @@ test('namespaces of earlier use are candidates, and protection by id holds at on
   expect(kubeconfig.find(id('c0'))?.isProtected).toBe(true)
 })
 
-test('a context that is closed while it opens stays closed, and can be opened again', async () => {
+test('cancels a pending open on close, and allows reopening', async () => {
   const opening = contexts.open(id('c0'))
   contexts.close(id('c0'))
   await expect(opening).rejects.toMatchObject({ body: { kind: 'cancelled' } })
@@ -208,7 +208,7 @@ test('a context that is closed while it opens stays closed, and can be opened ag
   await expect.poll(() => phase('c0')).toBe('ready')
 })
 
-test('opened, closed and opened again while it opens, it is open: only the first is cancelled', async () => {
+test('cancels only the first open in an open, close, open sequence', async () => {
   const first = contexts.open(id('c0'))
   contexts.close(id('c0'))
   const second = contexts.open(id('c0'))
@@ -221,7 +221,7 @@ test('opened, closed and opened again while it opens, it is open: only the first
   expect(contexts.sessions.get()).toEqual([])
 })
 
-test('a mistake of ours while the entry of one context is looked at is told, and the others are looked at', async () => {
+test('reports an unexpected error for one context and still updates the others', async () => {
   const bugs: unknown[] = []
   const broken = id('c1')
   let isBroken = false
@@ -242,7 +242,7 @@ test('a mistake of ours while the entry of one context is looked at is told, and
   expect(bugs).toEqual([new TypeError('ours')])
 })
 
-test('failures of one context are shown with it, and unknown ones refused', async () => {
+test('reports connection errors per context and rejects unknown contexts', async () => {
   const handlers = contextHandlers(contexts, sources)
   const { signal } = new AbortController()
   await handlers['contexts.open']({ context: id('c2') }, signal)
@@ -257,7 +257,7 @@ test('failures of one context are shown with it, and unknown ones refused', asyn
   await expect.poll(() => phase('c2')).toBe('ready')
 })
 
-test('a context that is still opening when all are closed does not open', async () => {
+test('rejects a pending open after closeAll', async () => {
   const opening = contexts.open(id('c0'))
   contexts.closeAll()
   await expect(opening).rejects.toThrow('not open')

@@ -65,7 +65,7 @@ it('notices a revoked permission within a minute', async () => {
   expect(sent).toHaveLength(2)
 })
 
-it('reports no change for the same answer, and stops repeating unwanted reviews', async () => {
+it('does not notify for an unchanged result, and stops renewing unused reviews', async () => {
   const { reviews, settle, passMinute, sent, onChange, timers } = harness()
   reviews.want([ask(self)], self)
   await settle()
@@ -99,7 +99,7 @@ it.each(['unreachable', 'serverFault', 'throttled'] as const)(
 )
 
 it.each(['denied', 'gone'] as const)(
-  'pauses reviews of other users for a minute after a refusal (%s)',
+  'pauses reviews of other users for a minute after a rejection (%s)',
   async kind => {
     const { reviews, state, settle, passMinute, sent } = harness()
     state.failure = kind
@@ -136,7 +136,7 @@ it('leaves no timer when closed', async () => {
   expect(timers).toEqual([])
 })
 
-it('repeats a review for a new version, and forgets the reviews that a view no longer reads', async () => {
+it('repeats a review for a new version, and evicts reviews that are no longer read', async () => {
   const { reviews, state, settle, sent } = harness()
   const read = async (version: string) => {
     reviews.access(ask(other), false, version)

@@ -23,11 +23,11 @@ test.each([
   ['GET', '/api/v1/pods', null],
   ['POST', '/api/v1/namespaces/shop/pods', null],
   ['GET', '/api/v1/namespaces/%E0%A4%A/pods', null],
-] as const)('%s %s is about the namespace %s', (method, at, expected) => {
+] as const)('%s %s has the namespace %s', (method, at, expected) => {
   expect(namespaceOf({ method, path: at })).toBe(expected)
 })
 
-test('namespaces of earlier use are kept by context, the latest first, and bounded', () => {
+test('stores a limited number of namespaces per context, most recent first', () => {
   const note = noteNamespaces(settings, 'a#b')
   let changes = 0
   settings.value.subscribe(() => changes++)

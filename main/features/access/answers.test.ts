@@ -90,7 +90,7 @@ describe('access reviews', () => {
   })
 })
 
-describe('the scope of a question', () => {
+describe('query scope', () => {
   const clusterRoles = 'clusterroles.rbac.authorization.k8s.io'
   const objects = [
     ...['namespaces', 'namespaces/status', 'nodes', 'users'].flatMap(resource =>
@@ -177,7 +177,7 @@ describe('comparing permissions', () => {
     expect(only(ada, ada)).toEqual([])
   })
 
-  it('says that no binding names a subject', () => {
+  it('notes when a subject has no bindings', () => {
     expect(answerFor('hop1').note).toBe('No binding names User hop1. Any permissions come from its groups.')
     expect(answerFor('hop1', objects, unreadable).note).toBe('No readable binding names User hop1.')
     for (const subject of ['ada', 'User:ada', '', 'Group:system:masters'])
@@ -189,7 +189,7 @@ describe('comparing permissions', () => {
     expect(answerFor('ada', objects, unreadable).isComplete).toBe(false)
   })
 
-  it('leaves out a rule with too many permissions to show', () => {
+  it('omits a rule with too many permissions to show', () => {
     const many = Array.from({ length: 1000 }, (_, index) => `x${index}`)
     const rules = [{ apiGroups: many, resources: many, verbs: many }]
     const huge = grant('ada', 'get', 'nodes').map(each => (each.kind === 'Role' ? { ...each, rules } : each))

@@ -122,7 +122,7 @@ describe('a binding whose role cannot be read', () => {
     expect(ids(own, null, [], [])).toEqual([])
   })
 
-  it('is not certain of a lockout while the user keeps such a role', () => {
+  it('reports only a possible lockout while the user keeps an unreadable role', () => {
     expect(review(binding, null, [role, own])[0]?.headline).toMatch(/^May lock you out/)
     expect(review(binding, null, [role])[0]?.headline).toMatch(/^Would lock you out/)
   })

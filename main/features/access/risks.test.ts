@@ -45,7 +45,7 @@ async function stepsOfAda(pods: Known, reader = new RiskReader(setup, true)) {
   return answer?.paths.find(({ subject }) => subject.name === 'ada')?.steps
 }
 
-it('assumes a Pod if the snapshot may lack Pods', async () => {
+it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
   expect(await stepsOfAda(none)).toBeUndefined()
   expect(
     await stepsOfAda({ ...none, partial: { kind: 'gone', message: 'Pods may be missing.' } }),

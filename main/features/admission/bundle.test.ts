@@ -12,8 +12,8 @@ const base64 = (text: string) => Buffer.from(text).toString('base64')
 
 const day = 86_400_000
 
-describe('a bundle', () => {
-  it('tells subject, issuer, life and purpose of a CA', () => {
+describe('decodeBundle', () => {
+  it('decodes the subject, issuer, validity and CA flag', () => {
     const { certificates, rejected, failure } = decodeBundle(base64(pem.ca))
     expect({ rejected, failure }).toEqual({ rejected: 0, failure: '' })
     expect(certificates).toMatchObject([
@@ -29,7 +29,7 @@ describe('a bundle', () => {
     expect(ca?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
   })
 
-  it('of several certificates keeps their order', () => {
+  it('preserves certificate order', () => {
     const { certificates } = decodeBundle(base64(`# comment\n${pem.leaf}\n${pem.ca}`))
     expect(certificates.map(each => each.subject)).toEqual(['CN=hook.acme.svc', 'CN=acme-ca, O=Acme'])
     expect(certificates[0]).toMatchObject({
@@ -39,12 +39,12 @@ describe('a bundle', () => {
     })
   })
 
-  it('with an expired certificate says when it ended', () => {
+  it('decodes an expired certificate', () => {
     const [past] = decodeBundle(base64(pem.past)).certificates
     expect(past?.notAfter).toBeLessThan(Date.now())
   })
 
-  it('with garbage beside a certificate keeps the certificate and counts the garbage', () => {
+  it('keeps valid certificates and counts invalid blocks', () => {
     const garbage = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'
     const key = '-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n'
     const bundle = decodeBundle(base64(garbage + key + pem.ca))
@@ -53,7 +53,7 @@ describe('a bundle', () => {
     expect(decodeBundle(base64(garbage))).toMatchObject({ rejected: 1, failure: 'noCertificate' })
   })
 
-  it('folded over lines is the same bundle', () => {
+  it('accepts line-wrapped base64', () => {
     const folded = base64(pem.ca).replaceAll(/(.{64})/g, '$1\n')
     expect(decodeBundle(folded).certificates).toHaveLength(1)
   })
@@ -68,7 +68,7 @@ describe('a bundle', () => {
     expect(decodeBundle(text)).toEqual({ certificates: [], rejected: 0, failure })
   })
 
-  it('is decoded once', () => {
+  it('caches decoded bundles', () => {
     const decode = bundleDecoder()
     const text = base64(pem.ca)
     expect(decode(text)).toBe(decode(text))

@@ -84,28 +84,28 @@ function webhookOf(...objects: readonly KubeObject[]) {
 
 const system = object('Namespace', 'kube-system')
 
-describe('that the Service of a webhook does not exist', () => {
+describe('missing webhook Service', () => {
   test.each([
-    ['holds no Services at all', [hook()], 'info unchecked'],
-    ['holds manifests', [hook(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
+    ['has no Services', [hook()], 'info unchecked'],
+    ['has only manifests', [hook(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
     [
-      'mixes manifests with what is from a server',
+      'mixes manifests with exported objects',
       [hook(), object('Service', 'a', 'guard'), object('Service', 'b', 'guard', {}, '')],
       'info unchecked',
     ],
-    ['holds other namespaces', [hook(), object('Service', 'a', 'shop')], 'info unchecked'],
+    ['has only other namespaces', [hook(), object('Service', 'a', 'shop')], 'info unchecked'],
     ['has the Services of the namespace', [hook(), object('Service', 'a', 'guard')], 'high service-missing'],
     [
-      'has all namespaces, and this is none of them',
+      'has a full namespace list without this namespace',
       [hook(), object('Service', 'a', 'shop'), system],
       'high service-missing',
     ],
-  ])('is told as it deserves where a dump %s', (_case, objects, expected) => {
+  ])('has the right severity when the snapshot %s', (_case, objects, expected) => {
     expect(webhookOf(...objects).codes).toContain(expected)
   })
 })
 
-it('a dump claims of no kind that it is not served', () => {
+it('never reports a kind as not served in a snapshot', () => {
   const { codes, reach } = webhookOf(hook())
   expect(codes.filter(code => code.endsWith('notServed'))).toEqual([])
   expect(reach.today).toBe('namespaces not in snapshot and cluster-scoped objects')
@@ -114,11 +114,11 @@ it('a dump claims of no kind that it is not served', () => {
 test.each([
   [taken, 'high ca-bundle-missing'],
   ['', 'info unchecked'],
-])('a manifest may get its CA bundle yet, an object of %j had none', (created, expected) => {
+])('reports a missing CA bundle only on exported objects (creationTimestamp %j)', (created, expected) => {
   expect(webhookOf(hook(created)).codes).toContain(expected)
 })
 
-it('namespaces that are only named are none to tell of', () => {
+it('omits inferred namespaces', () => {
   const sources = sourcesOfDump(dumpOf(system, object('Namespace', 'shop', '', {}, '')))
   expect(readWebhooks(sources, () => ({}) as never).namespaces).toEqual(['kube-system'])
 })
@@ -152,7 +152,7 @@ const binding = (policyName: string) =>
 
 test.each([
   ['no bindings', [policy(taken)], 'info unchecked'],
-  ['bindings of others', [policy(taken), binding('other')], 'medium policy-not-bound'],
+  ['bindings for other policies', [policy(taken), binding('other')], 'medium policy-not-bound'],
   ['a binding alone', [binding('p')], 'info unchecked'],
   ['a binding and no ConfigMaps', [policy(taken), binding('p')], 'info unchecked'],
   [
@@ -160,7 +160,7 @@ test.each([
     [policy(taken), binding('p'), object('ConfigMap', 'x', 'shop')],
     'high parameter-missing',
   ],
-])('policies of a dump with %s', (_case, objects, expected) => {
+])('reports policy problems in a snapshot with %s', (_case, objects, expected) => {
   const { policies, bindings } = readPolicies(sourcesOfDump(dumpOf(...objects)))
   const problems = [...policies, ...bindings].flatMap(entry => entry.problems)
   expect(problems.map(({ id, severity }) => `${severity} ${id}`)).toContain(expected)
@@ -168,7 +168,7 @@ test.each([
     if (problem.id === 'unchecked') expect(problem.detail).not.toMatch(/You may/)
 })
 
-it('lists that nothing was said of are told as not in the dump', () => {
+it('marks absent kinds as not in the snapshot', () => {
   const { sources } = readWebhooks(sourcesOfDump(dumpOf(hook())), () => ({}) as never)
   const away = sources.filter(({ error }) => isNotInDump(error)).map(({ kind }) => kind)
   expect(away).toEqual(['MutatingWebhookConfiguration', 'Namespace'])

@@ -117,7 +117,7 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   const isDump = () => false
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
   const traces = createTraces({ contexts, watches, clock, isDump, sourcesFor, maskSecret: secret => secret })
-  const openPort = () => Promise.reject(new Error('nobody is asked'))
+  const openPort = () => Promise.reject(new Error('unexpected openPort call'))
   const share = (): never => {
     throw new Error('these views share no stores')
   }
@@ -175,7 +175,7 @@ describe('the policy view', () => {
     }
   }
 
-  it('gathers changes for 50 ms and sends a value only when it differs', () => {
+  it('debounces changes for 50 ms and emits only changed values', () => {
     const { watches, clock, take, notified } = open()
     expect(take()?.policies).toEqual([])
     watches.set(policyKey, policy)
@@ -190,7 +190,7 @@ describe('the policy view', () => {
     expect(take()).toBeUndefined()
   })
 
-  it('watches exactly the parameters that bindings name, and gives up those they stop naming', () => {
+  it('watches only the parameters that bindings currently reference', () => {
     const { watches, clock, take, state } = open()
     watches.set('/v1/configmaps', inNamespace('ConfigMap', 'shop', 'one'))
     watches.set(policyKey, policy)
@@ -207,7 +207,7 @@ describe('the policy view', () => {
     state.close()
   })
 
-  it('names a denied kind and keeps it apart from an empty one', () => {
+  it('reports a forbidden kind as unreadable, not empty', () => {
     const all = harness()
     const error = { kind: 'denied', message: 'no' } as const
     all.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
@@ -221,7 +221,7 @@ describe('the policy view', () => {
     expect(value?.policies[0]?.problems.map(each => each.id)).toContain('unchecked')
   })
 
-  it('says what the server does not offer, and follows discovery', () => {
+  it('reports unserved kinds and updates when discovery changes', () => {
     const { discovery, clock, take, watches } = open(everything.slice(0, 3))
     expect(take()?.sources.map(each => each.state)).toEqual([
       'notServed',
@@ -236,7 +236,7 @@ describe('the policy view', () => {
     expect(take()?.policies).toHaveLength(1)
   })
 
-  it('waits while discovery is not read', () => {
+  it('stays loading until discovery completes', () => {
     const { discovery, clock, take } = open()
     discovery.set({ resources: [], failures: [], readAt: 0 })
     clock.advance(50)
@@ -251,7 +251,7 @@ describe('the policy view', () => {
 })
 
 describe('the webhook view', () => {
-  it('watches Services and slices of the called namespaces only', () => {
+  it("watches Services and EndpointSlices only in the webhooks' namespaces", () => {
     const { watches, clock, handlers } = harness()
     watches.store.set(webhookKey, [callingTo('acme')])
     const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
@@ -265,7 +265,7 @@ describe('the webhook view', () => {
     state.close()
   })
 
-  it('looks at the clock again, since certificates run out without an event', () => {
+  it('recomputes periodically to detect expired certificates', () => {
     const { watches, clock, handlers } = harness()
     let notified = 0
     watches.store.set(webhookKey, [callingTo('acme')])
@@ -303,7 +303,7 @@ it.each(['admission.policies', 'admission.webhooks'] as const)('%s leaves nothin
   expect(discovery.listenerCount).toBe(0)
 })
 
-it('a context that is not open is refused', () => {
+it('throws for a context that is not open', () => {
   const { handlers } = harness()
   expect(() => handlers['admission.policies']({ context: 'x' }, () => undefined)).toThrow(AppError)
   expect(apiVersionOf({ group: admissionGroup, version: 'v1' })).toBe(`${admissionGroup}/v1`)

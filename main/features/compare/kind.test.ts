@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { KindRun } from './kind.ts'
 
-it('a kind of few objects that are large is not read to its end', async () => {
+it('stops listing once the size limit is exceeded', async () => {
   const data = 'x'.repeat(1_000_000)
   let pages = 0
   const list = async () => ({

@@ -30,14 +30,14 @@ function read(object: object): EventFact {
     object: object as never,
   })
   const fact = store.facts.get(`shop/${name}`)
-  if (fact === undefined) throw new Error('the event was not kept')
+  if (fact === undefined) throw new Error('the event was not stored')
   return fact
 }
 
 const about = { kind: 'Pod', apiVersion: 'v1', namespace: 'shop', name: 'web-1' }
 const second = (number: number) => new Date(number * 1000).toISOString()
 
-test('both APIs of events are read alike', () => {
+test('parses v1 and events.k8s.io events identically', () => {
   const old = read({
     involvedObject: about,
     type: 'Warning',
@@ -61,7 +61,7 @@ test('both APIs of events are read alike', () => {
   expect({ ...fresh, id: '' }).toEqual({ ...old, id: '' })
 })
 
-test('an event of any shape has times and a count', () => {
+test('defaults the times and count of a malformed event', () => {
   expect(read({})).toMatchObject({ count: 1, first: 5000, last: 5000, reason: '', message: '' })
   expect(read({ count: 'x', lastTimestamp: 7, involvedObject: [] })).toMatchObject({ count: 1, last: 5000 })
 })
@@ -71,15 +71,15 @@ test.each([
   ['Created pod: web-7c9d8f6b54-x2lqz', 'Created pod: web-7c9d8f6b54-9kzwq'],
   ['Readiness probe failed: Get "http://10.1.2.3:80/"', 'Readiness probe failed: Get "http://10.1.2.9:80/"'],
   ['pod 07ce850d-bf82-49b0-a33d-d4d03398c6f7', 'pod 17ce850d-bf82-49b0-a33d-d4d03398c6f7'],
-])('messages that differ in numbers and made-up names are of one family: %s', (one, other) => {
+])('ignores numbers and generated names: %s', (one, other) => {
   expect(familyOf(one)).toBe(familyOf(other))
 })
 
-test('messages that say different things are of different families', () => {
+test('distinguishes different messages', () => {
   expect(familyOf('Liveness probe failed')).not.toBe(familyOf('Readiness probe failed'))
 })
 
-test('events alike are one group with sums, found by any word, and the newest is first', () => {
+test('groups similar events, sorts them newest first and filters them', () => {
   const event = (part: object) =>
     read({ involvedObject: about, type: 'Warning', reason: 'Unhealthy', message: 'failed 1', ...part })
   const facts = [

@@ -41,8 +41,8 @@ const set = (more: Record<string, unknown> = {}): KindSchema => ({
   },
 })
 
-describe('a field', () => {
-  it('is told with its type, default, values, limits and rules', () => {
+describe('getFieldDetails', () => {
+  it('returns the type, default, enum values, constraints and rules', () => {
     const { field, fields } = placeOf(set(), ['spec'])
     expect(field).toMatchObject({
       type: 'Spec',
@@ -71,12 +71,12 @@ describe('a field', () => {
     expect(by('port')?.type).toBe('integer or string')
   })
 
-  it('inside of a list is found with and without the step into it', () => {
+  it("finds a list item's field with or without the [] step", () => {
     expect(placeOf(set(), ['spec', 'parts', 'name']).field.documentation).toBe('Which of them.')
     expect(placeOf(set(), ['spec', 'parts', '[]', 'name']).field.documentation).toBe('Which of them.')
   })
 
-  it('that is not there says what is', () => {
+  it('lists the valid fields when a field is not found', () => {
     expect(() => placeOf(set(), ['spec', 'mood'])).toThrow(
       /Field spec\.mood not found.*Fields of spec: labels, mode/,
     )
@@ -84,7 +84,7 @@ describe('a field', () => {
   })
 })
 
-it('what holds itself is told, and every field comes once and ends', () => {
+it('marks recursive types and visits each field once', () => {
   expect(placeOf(set(), ['spec', 'nested']).field.isRecursive).toBe(true)
   const paths = [...everyField(set())].map(({ path }) => path.join('.'))
   expect(paths).toContain('spec.nested')
@@ -92,13 +92,13 @@ it('what holds itself is told, and every field comes once and ends', () => {
   expect(new Set(paths).size).toBe(paths.length)
 })
 
-it('fields are found by name, then by documentation', () => {
+it('searches field names, then documentation', () => {
   expect(searchFields(set(), 'name').map(({ path }) => path.join('.'))).toEqual(['spec.parts.[].name'])
   expect(searchFields(set(), 'which them')[0]?.name).toBe('name')
   expect(searchFields(set(), 'nothing of it')).toEqual([])
 })
 
-it('versions tell whether they have a field, and what differs', () => {
+it('reports a field in each version and the differences between versions', () => {
   const later = set({ size: { type: 'string' }, extra: { type: 'boolean' } })
   expect(fieldIn('v2', later, ['spec', 'extra'])).toEqual({ version: 'v2', isServed: true, type: 'boolean' })
   expect(fieldIn('v1', set(), ['spec', 'extra']).type).toBe('')

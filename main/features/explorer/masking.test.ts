@@ -29,22 +29,22 @@ const secret = { apiVersion: 'v1', kind: 'Secret', ...item }
 const row = { cells: ['a', 'Opaque', 1], object: { kind: 'PartialObjectMetadata', metadata: item.metadata } }
 
 it.each([
-  ['one', secret],
+  ['a single Secret', secret],
   [
-    'a list of them, whose items name no kind',
+    'a list whose items have no kind',
     { kind: 'SecretList', metadata: { resourceVersion: '1' }, items: [item, item] },
   ],
-  ['an event of a watch', { type: 'MODIFIED', object: secret }],
+  ['a watch event', { type: 'MODIFIED', object: secret }],
   ['a table', { kind: 'Table', metadata: {}, rows: [row, { ...row, object: secret }] }],
-  ['metadata alone', { kind: 'PartialObjectMetadata', metadata: item.metadata }],
-])('where Secrets are asked for, %s holds no value', (_form, answer) => {
+  ['a metadata-only response', { kind: 'PartialObjectMetadata', metadata: item.metadata }],
+])('masks Secret values in %s', (_form, answer) => {
   const text = JSON.stringify(maskedValue(answer, maskSecret, true))
   expect(text).not.toContain('hidden-value')
   expect(text).not.toContain(value)
   expect(text).toContain('"a"')
 })
 
-it('a Secret among other kinds is known by its kind, and the others stay as they are', () => {
+it('masks only the Secrets in a mixed list', () => {
   const other = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 'plain' } }
   const list = { kind: 'List', items: [secret, other] }
   const masked = maskedValue(list, maskSecret, false) as { readonly items: readonly unknown[] }

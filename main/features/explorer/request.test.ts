@@ -90,27 +90,27 @@ const operation = (id: string): ApiOperation => {
 const request = (id: string, values: ApiCall['values'], more: Partial<ApiCall> = {}) =>
   buildRequest(operation(id), { values, accept: '', contentType: '', body: '', ...more })
 
-describe('a document', () => {
-  it('tells what each operation is about', () => {
+describe('OpenAPI operations', () => {
+  it('parses the group, version, resource, subresource and action', () => {
     const { group, version, resource, subresource, action } = operation(`GET ${pod}/exec`)
     expect([group, version, resource, subresource, action]).toEqual(['', 'v1', 'pods', 'exec', 'connect'])
   })
 
-  it('names parameters of the path in their order, before those of the query', () => {
+  it('lists path parameters in order, before query parameters', () => {
     expect(operation(`PATCH ${root}/{name}`).parameters.map(({ name }) => name)).toEqual([
       ...['namespace', 'name', 'force', 'fieldManager'],
     ])
   })
 
-  it('offers tables and metadata where objects are answered, and no stream as a form', () => {
+  it('offers the Table media type and omits stream types', () => {
     const { accepts } = operation(`GET ${root}`)
     expect(accepts.some(form => form.includes('as=Table'))).toBe(true)
     expect(accepts.some(form => form.includes('stream='))).toBe(false)
   })
 })
 
-describe('a request', () => {
-  it('encodes each segment once and tells what is missing or wrong', () => {
+describe('buildRequest', () => {
+  it('encodes path segments and reports missing or invalid parameters', () => {
     const built = request(`GET ${root}`, [
       ['namespace', 'a:b'],
       ['limit', 'x'],
@@ -120,7 +120,7 @@ describe('a request', () => {
     expect(request(`GET ${root}`, []).problems[0]?.parameter).toBe('namespace')
   })
 
-  it.each(['..', '.', 'a/b', 'a%2Fb', 'a\\b'])('leads nowhere else by a name like %s', name => {
+  it.each(['..', '.', 'a/b', 'a%2Fb', 'a\\b'])('rejects the unsafe name %s', name => {
     expect(
       request(`DELETE ${root}/{name}`, [
         ['namespace', 'a'],
@@ -139,7 +139,7 @@ describe('a request', () => {
     [`GET ${pod}/exec`, [], 'channel'],
     [`GET ${pod}/proxy`, [], 'plan'],
     [`PUT ${pod}/proxy/{path}`, [], 'plan'],
-  ] as const)('%s with %j takes the route %s', (id, values, route) => {
+  ] as const)('routes %s with %j to %s', (id, values, route) => {
     expect(
       request(
         id,
@@ -148,7 +148,7 @@ describe('a request', () => {
     ).toBe(route)
   })
 
-  it('keeps the words of a command apart and in order', () => {
+  it('keeps command arguments separate and in order', () => {
     const built = request(`GET ${pod}/exec`, [
       ['namespace', 'a'],
       ['name', 'b'],
@@ -159,14 +159,14 @@ describe('a request', () => {
     expect(kubectlOf(built, 'prod')).toBe('kubectl --context prod exec b -n a -- ls -l')
   })
 
-  it('takes the bytes of a binary form as base64 and nothing else', () => {
+  it('requires base64 for a binary body', () => {
     const binary = { contentType: 'application/vnd.kubernetes.protobuf' }
     const values: ApiCall['values'] = [['namespace', 'a']]
     expect(request(`POST ${root}`, values, { ...binary, body: 'aGk=' }).body).toEqual(Buffer.from('hi'))
     expect(request(`POST ${root}`, values, { ...binary, body: 'no base64!' }).problems).toHaveLength(1)
   })
 
-  it('goes to the root of what stands behind a proxy, and keeps the slashes of a path there', () => {
+  it('adds a trailing slash to a proxy root and preserves slashes in a proxy path', () => {
     const values: ApiCall['values'] = [
       ['namespace', 'a'],
       ['name', 'https:b:443'],
@@ -178,18 +178,18 @@ describe('a request', () => {
   })
 })
 
-describe('its command lines', () => {
+describe('generated commands', () => {
   const values: ApiCall['values'] = [
     ['namespace', 'a'],
     ['name', 'b'],
   ]
   const hostile = "'; rm -rf / #\n$(id) `id`"
 
-  it.each(['', 'plain', hostile, "it's", '$HOME', 'a b'])('say %j as one word', text => {
+  it.each(['', 'plain', hostile, "it's", '$HOME', 'a b'])('quotes %j as one shell argument', text => {
     expect(quoted(text)).toMatch(/^(?:[\w@%+=:,./-]+|'(?:[^']|'\\'')*')$/)
   })
 
-  it('hold no credential, and their body ends where it should', () => {
+  it('uses a token placeholder and a unique heredoc delimiter', () => {
     const body = "kind: x\nBODY\n'$(id)'\n"
     const curl = curlOf(request(`POST ${root}`, [['namespace', 'a']], { body }))
     expect(curl).toContain('"Authorization: Bearer $TOKEN"')
@@ -208,7 +208,7 @@ describe('its command lines', () => {
       'apply --server-side -f body.yaml -n a --force-conflicts',
     ],
     ['application/json-patch+json', [['force', 'true']], ''],
-  ] as const)('a patch as %s is said by a verb of kubectl, or not at all', (contentType, more, words) => {
+  ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, more, words) => {
     const built = request(
       `PATCH ${root}/{name}`,
       [...values, ...more.map(([n, v]): [string, string] => [n, v])],
@@ -217,7 +217,7 @@ describe('its command lines', () => {
     expect(kubectlOf(built, '')).toBe(words === '' ? '' : `kubectl ${words}`)
   })
 
-  it('what no verb says is sent raw', () => {
+  it('falls back to --raw', () => {
     expect(
       kubectlOf(
         request(`GET ${root}`, [
@@ -237,7 +237,7 @@ it.each([
   [{ dryRun: 'All' }, 'gracePeriodSeconds: 0', ''],
   [{ gracePeriodSeconds: '0' }, 'dryRun: [All]', '--grace-period=0 --force --dry-run=server'],
   [{ gracePeriodSeconds: '0', dryRun: 'All' }, '', '--grace-period=0 --force --dry-run=server'],
-])('a deletion with %j and the body %j is one dry run, also as a command', (values, body, flags) => {
+])('merges the DELETE query %j and body %j into one dry run', (values, body, flags) => {
   const built = request(`DELETE ${root}/{name}`, named(values), { body, contentType: 'application/yaml' })
   expect(built.route).toBe('read')
   expect(JSON.parse(String(built.body))).toEqual({ dryRun: ['All'], gracePeriodSeconds: 0 })
@@ -245,20 +245,20 @@ it.each([
   expect(kubectlOf(built, '')).toBe(flags && `kubectl delete deployments.v1.apps b -n a ${flags}`)
 })
 
-it('the path behind a proxy is not sent as a query too', () => {
+it('does not repeat a proxy path in the query', () => {
   expect(request(`PUT ${pod}/proxy/{path}`, named({ path: 'c' })).query).toEqual([])
 })
 
-describe('values of Secrets', () => {
+describe('Secret values', () => {
   const secrets = '/api/v1/namespaces/{namespace}/secrets'
 
-  it('stand in no command', () => {
+  it('are omitted from generated commands', () => {
     const built = request(`POST ${secrets}`, named(), { body: 'stringData: {a: hunter2}' })
     expect(curlOf(built)).toContain('--data-binary @body')
     expect(curlOf(built) + kubectlOf(built, '')).not.toContain('hunter2')
   })
 
-  it('do not leave in an event that was cut off', async () => {
+  it('are hidden in a truncated watch event', async () => {
     const body = [Buffer.from('{"type":"ADDED","object":{"data":{"a":"hunter2"')]
     const session = { request: async () => ({ headers: { 'content-type': 'application/json' }, body }) }
     const options = { clock: systemClock, reveal: false, mask: vi.fn(), notify: vi.fn(), onBug: vi.fn() }

@@ -34,17 +34,21 @@ const cases: readonly (readonly [string, string, Record<string, unknown>?])[] = 
   ['a bearer header in text', `sent Authorization: Bearer ${planted}`],
   ['a basic header in text', `authorization: Basic ${planted}`],
   ['a header field', 'request', { headers: { Authorization: `Bearer ${planted}` } }],
-  ['a token of any spelling', 'x', { idToken: planted, 'refresh-token': planted, access_token: planted }],
+  [
+    'token fields in any naming style',
+    'x',
+    { idToken: planted, 'refresh-token': planted, access_token: planted },
+  ],
   ['a password field', 'x', { user: { password: planted } }],
-  ['a token in an address', `GET /x?token=${planted}&a=b`],
-  ['credentials of a proxy address', `via http://me:${planted}@proxy:3128/`],
+  ['a token in a URL', `GET /x?token=${planted}&a=b`],
+  ['credentials in a proxy URL', `via http://me:${planted}@proxy:3128/`],
   ['a Secret object', 'x', { object: secret }],
   ['Secrets in a list', 'x', { items: [secret, [secret]] }],
   ['a Secret as JSON text', JSON.stringify(secret)],
   ['a Secret as escaped JSON text', JSON.stringify(JSON.stringify(secret))],
   ['a Secret as YAML', `kind: Secret\nmetadata:\n  name: a\ndata:\n  a: ${planted}\n  b: ${planted}\n`],
   ['an error with a cause', 'x', { error: new Error('a', { cause: new Error(`token: ${planted}`) }) }],
-  ['a client key of a kubeconfig', `client-key-data: ${planted}`],
+  ['a kubeconfig client key', `client-key-data: ${planted}`],
   ['a SecretList', 'x', { list: { kind: 'SecretList', items: [{ data: { a: planted } }] } }],
   [
     'a SecretList as JSON text',
@@ -55,29 +59,29 @@ const cases: readonly (readonly [string, string, Record<string, unknown>?])[] = 
     `kind: SecretList\nitems:\n- data:\n    a: ${planted}\n  metadata: {}\n- stringData:\n    b: ${planted}`,
   ],
   [
-    'a block scalar of a Secret, behind an empty line',
+    'a Secret block scalar with an empty line',
     `kind: Secret\nstringData:\n  a: |\n    line\n\n    ${planted}\ntype: Opaque`,
   ],
   ['a quoted password of several words', `password: "my ${planted} phrase"`],
   ['a quoted password with a quote in it', `clientSecret: "a\\"${planted}"`],
-  ['a password with marks', `{"password":"ab,${planted};c}"}`],
-  ['the same, escaped', JSON.stringify(`{"password":"ab, ${planted};c}"}`)],
+  ['a password with punctuation', `{"password":"ab,${planted};c}"}`],
+  ['an escaped password with punctuation', JSON.stringify(`{"password":"ab, ${planted};c}"}`)],
   ['a password of several words as YAML', `user:\n  password: my ${planted} phrase`],
   ['a bare password with a comma', `password=ab,${planted} x`],
-  ['a password behind marks in a connection string', `Server=a;Password=ab;${planted};Database=x`],
-  ['an address whose password has an at sign', `https://user:p@${planted}@host/x`],
-  ['an address whose password has a slash', `https://user:p/${planted}@host/x`],
-  ['a header of a gateway', `X-Auth-Token: ${planted.slice(0, 8)} ${planted}`],
-  ['headers of gateways', 'x', { headers: { 'X-Auth-Token': planted, 'x-api-key': planted } }],
+  ['a password with a semicolon in a connection string', `Server=a;Password=ab;${planted};Database=x`],
+  ['a URL password with an at sign', `https://user:p@${planted}@host/x`],
+  ['a URL password with a slash', `https://user:p/${planted}@host/x`],
+  ['a custom auth header in text', `X-Auth-Token: ${planted.slice(0, 8)} ${planted}`],
+  ['custom auth header fields', 'x', { headers: { 'X-Auth-Token': planted, 'x-api-key': planted } }],
   ['a variable', `DB_PASS=${planted} PGPASSWORD='a ${planted}' DB_PWD="${planted}"`],
   ['variables', 'x', { env: { DB_PASS: planted, DB_PASSWORD: planted, webhookToken: planted } }],
-  ['a token of Slack', `xoxb-123456789012-${planted}`],
-  ['a refused value in single quotes', `Invalid value: '${planted}'`],
+  ['a Slack token', `xoxb-123456789012-${planted}`],
+  ['an invalid value in single quotes', `Invalid value: '${planted}'`],
   ['kubeconfig fields', 'x', { user: { 'client-key-data': planted, clientKeyData: planted } }],
 ]
 
 test.each(cases.map(([name, message, fields]) => ({ name, message, fields })))(
-  '$name does not reach the log',
+  'redacts $name',
   ({ message, fields }) => {
     const lines: string[] = []
     createLog({ write: line => void lines.push(line) }).info(message, fields)
@@ -92,7 +96,7 @@ test.each([
   ['escaped PEM', JSON.stringify({ a: key })],
   ['base64 of PEM', Buffer.from(key).toString('base64')],
   ['JWT', `found ${jwt} here`],
-])('a private key or token as %s is taken out of text', (_name, text) => {
+])('redacts a private key or token in the format: %s', (_name, text) => {
   const result = redactText(text)
   expect(result).toContain('[redacted]')
   expect(result).not.toContain(key.split('\n')[1])
@@ -106,11 +110,11 @@ test.each([
   'unexpected token: "}" at 5',
   '{"token":"","name":"shop","password":"","n":1}',
   'kind: Service\ndata:\n  a: b\n',
-])('ordinary text stays as it is: %s', text => {
+])('leaves ordinary text unchanged: %s', text => {
   expect(redactText(text)).toBe(text)
 })
 
-test('ordinary values stay as they are', () => {
+test('leaves ordinary values unchanged', () => {
   const value = { kind: 'ConfigMap', data: { a: 'b' }, n: 1, none: null, list: [true], secret: { name: 'x' } }
   expect(redact(value)).toEqual(value)
   expect(redact({ kind: 'ConfigMapList', items: [{ data: { a: 'b' } }] })).toEqual({
@@ -119,7 +123,7 @@ test('ordinary values stay as they are', () => {
   })
 })
 
-test('what stands beside a credential stays', () => {
+test('preserves the text around a credential', () => {
   expect(redactText('{"user":"a","password":"b c","n":1}')).toBe('{"user":"a","password":"[redacted]","n":1}')
   expect(redactText('kind: SecretList\nitems:\n- data:\n    a: x\n  metadata:\n    name: y')).toBe(
     'kind: SecretList\nitems:\n- data: [redacted]\n  metadata:\n    name: y',
@@ -129,7 +133,7 @@ test('what stands beside a credential stays', () => {
   )
 })
 
-test('cycles and bytes do not break the log', () => {
+test('logs circular references and byte arrays', () => {
   const cycle: Record<string, unknown> = { bytes: new Uint8Array(3), big: 5n }
   cycle.self = cycle
   const lines: string[] = []
@@ -137,7 +141,7 @@ test('cycles and bytes do not break the log', () => {
   expect(lines[0]).toContain('[3 bytes]')
 })
 
-test('the file is for its owner alone and rotates by size, keeping two older ones', () => {
+test('creates the file with mode 0600 and rotates it by size, keeping two backups', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'logs', 'gatehouse.log')
   const log = createLog(file, { maximumBytes: 500 })
@@ -160,7 +164,7 @@ function filesOf(file: string): readonly { readonly size: number; readonly lines
     .map(name => ({ size: statSync(name).size, lines: readFileSync(name, 'utf8').split('\n').length - 1 }))
 }
 
-test('long after a rotation files are still filled before the next one', () => {
+test('fills each file before rotating, even after many rotations', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
   const sink = rotatingFile(file, 1000)
@@ -177,7 +181,7 @@ test('long after a rotation files are still filled before the next one', () => {
   rmSync(folder, { recursive: true })
 })
 
-test('a log that is full at the start is rotated by the first line, once', () => {
+test('rotates an already full log once, on the first write', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
   writeFileSync(file, 'y'.repeat(4000))
@@ -190,7 +194,7 @@ test('a log that is full at the start is rotated by the first line, once', () =>
   rmSync(folder, { recursive: true })
 })
 
-test('a log that is reopened goes on where it was', () => {
+test('appends to an existing log after reopening', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
   for (let start = 0; start < 12; start++) {
@@ -208,14 +212,14 @@ test('a log that is reopened goes on where it was', () => {
 /** A path under a regular file cannot be created on any platform. */
 const unwritable = path.join(import.meta.filename, 'gatehouse.log')
 
-test('a log that cannot be written hurts nobody', () => {
+test('ignores write errors', () => {
   const log = createLog(unwritable)
   log.info('x')
   log.close()
   expect(existsSync(unwritable)).toBe(false)
 })
 
-test('figures are sent when they change and stop with the stream', async () => {
+test('emits connection statistics only when they change', async () => {
   let watches = 1
   let notified = 0
   const info = { version: '0', host: 'serve', node: '', platform: '', settingsFile: '', logFile: '' } as const

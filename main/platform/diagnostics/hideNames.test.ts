@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { NameHiding } from './hideNames.ts'
 
-it('a name that is added later is hidden from then on, the longest first', () => {
+it('anonymizes names added later, matching the longest first', () => {
   const names = new NameHiding()
   names.add('context', 'prod')
   expect(names.text('prod and prod-east')).toMatch(/^context-\w{8} and prod-east$/)
@@ -9,7 +9,7 @@ it('a name that is added later is hidden from then on, the longest first', () =>
   expect(names.text('prod and prod-east')).toMatch(/^context-\w{8} and context-\w{8}$/)
 })
 
-it('the names are put in order once for any number of texts', () => {
+it('builds the name pattern only once', () => {
   const names = new NameHiding()
   for (let index = 0; index < 500; index++) names.add('namespace', `team-${index}`)
   const sort = vi.spyOn(Array.prototype, 'sort')

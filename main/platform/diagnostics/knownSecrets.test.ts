@@ -14,7 +14,7 @@ const isMasked = (secrets: KnownSecrets, value: string): boolean =>
     text => !/[\w-]{16}/.test(secrets.mask(`quoted ${text}`)),
   )
 
-test('tokens that are renewed for days: the newest stay masked as a whole, only the oldest are forgotten', () => {
+test('evicts only the oldest tokens and keeps the rest fully masked', () => {
   const secrets = new KnownSecrets()
   const tokens = Array.from({ length: 1500 }, token)
   for (const each of tokens) secrets.add(each)
@@ -26,7 +26,7 @@ test('tokens that are renewed for days: the newest stay masked as a whole, only 
   expect(secrets.size).toBeLessThan(1500)
 })
 
-test('what is told again counts as new, and what was forgotten can be told again', () => {
+test('refreshes a secret that is added again, and accepts an evicted one', () => {
   const secrets = new KnownSecrets()
   const kept = token()
   const [forgotten = '', ...others] = Array.from({ length: 1500 }, token)
@@ -37,14 +37,14 @@ test('what is told again counts as new, and what was forgotten can be told again
   expect(isMasked(secrets, forgotten)).toBe(true)
 })
 
-test('long keys push out no newer token', () => {
+test('keeps recent tokens when large keys are added', () => {
   const secrets = new KnownSecrets()
   const values = Array.from({ length: 60 }, (_, index) => (index % 2 === 0 ? token() : privateKey()))
   for (const value of values) secrets.add(value)
   for (const recent of values.slice(-20)) expect(isMasked(secrets, recent.trim())).toBe(true)
 })
 
-test('a secret of any length is kept while it is the only one', () => {
+test('never evicts the only secret, however large', () => {
   const secrets = new KnownSecrets()
   const lines = Array.from({ length: 2000 }, token)
   secrets.add(lines.join('\n'))

@@ -15,7 +15,7 @@ it.each([
   ['bundle.tar.gz', 'bundle-2.tar.gz'],
   ['audit.csv', 'audit-2.csv'],
   ['password', 'password-2'],
-])('a second file %s does not replace the first', async (name, second) => {
+])('does not overwrite an existing %s', async (name, second) => {
   const file = { folder: path.join(folder, 'new'), name, what: 'It' }
   const first = await writeNewFile({ ...file, content: 'one' })
   await writeNewFile({ ...file, content: 'two' })
@@ -24,7 +24,7 @@ it.each([
   if (process.platform !== 'win32') expect((await stat(first)).mode & 0o777).toBe(0o600)
 })
 
-it('a name leads to no other folder, and a folder has to be told from the root', async () => {
+it('prevents path traversal and requires an absolute folder', async () => {
   const written = await writeNewFile({ folder, name: '../../x.csv', content: '', what: 'It' })
   expect(written).toBe(path.join(folder, 'x.csv'))
   for (const name of ['..', '../..', '.', ''])

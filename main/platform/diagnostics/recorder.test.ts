@@ -28,14 +28,14 @@ test.each([
   expect(operationOf(request)).toBe(operation)
 })
 
-test('a path is printed without the token of a page and without credentials', () => {
+test('formats a path without continue tokens or credentials', () => {
   expect(printedPath('/api/v1/pods', { limit: 500, continue: 'abc', labelSelector: '' })).toBe(
     '/api/v1/pods?limit=500&continue=…',
   )
   expect(printedPath('/x', { token: 'abcdefghijklmnop' })).not.toContain('abcdefghijklmnop')
 })
 
-test('the last requests are kept, the newest first, and open streams however old they are', () => {
+test('keeps recent requests, newest first, and all open streams', () => {
   const recorder = new Recorder(systemClock, new KnownSecrets())
   const begin = (path: string, isStream = false) =>
     recorder.begin({ context: 'a', method: 'GET', path, query: isStream ? { watch: 1 } : {}, isStream })
@@ -65,7 +65,7 @@ test('the last requests are kept, the newest first, and open streams however old
   expect(recorder.totalsOf('a')).toEqual({ total: 501, failed: 1, streams: 0 })
 })
 
-test('the contexts used longest ago are forgotten', () => {
+test('evicts the least recently used contexts', () => {
   const recorder = new Recorder(systemClock, new KnownSecrets())
   for (let index = 0; index < 100; index++)
     recorder
@@ -75,7 +75,7 @@ test('the contexts used longest ago are forgotten', () => {
   expect(recorder.contexts.at(-1)).toBe('c99')
 })
 
-test('quantiles are by nearest rank', () => {
+test('computes nearest-rank quantiles', () => {
   expect([
     quantile([], 0.5),
     quantile([1], 0.95),
@@ -84,7 +84,7 @@ test('quantiles are by nearest rank', () => {
   ]).toEqual([0, 1, 2, 4])
 })
 
-test('the memory of the log gives what came since, and counts what it lost', () => {
+test('returns buffered log lines after an ID and counts dropped ones', () => {
   const memory = new LogMemory()
   const write = (count: number) => {
     for (let index = 0; index < count; index++)
@@ -114,12 +114,12 @@ test('the memory of the log gives what came since, and counts what it lost', () 
 })
 
 test.each([
-  ['in the middle of a base64 text', (secret: string) => Buffer.from(`user:${secret}`).toString('base64')],
-  ['as a part of JSON in JSON', (secret: string) => JSON.stringify(JSON.stringify({ a: secret }))],
-  ['in an address', (secret: string) => `x=${encodeURIComponent(secret)}`],
+  ['inside base64 text', (secret: string) => Buffer.from(`user:${secret}`).toString('base64')],
+  ['in double-encoded JSON', (secret: string) => JSON.stringify(JSON.stringify({ a: secret }))],
+  ['in a URL', (secret: string) => `x=${encodeURIComponent(secret)}`],
   ['in hexadecimal', (secret: string) => Buffer.from(secret).toString('hex')],
-  ['cut off at its end', (secret: string) => `${secret.slice(0, 25)}…`],
-])('a known secret is masked %s', (_where, spell) => {
+  ['that is truncated', (secret: string) => `${secret.slice(0, 25)}…`],
+])('masks a known secret %s', (_where, spell) => {
   const secrets = new KnownSecrets()
   const secret = 'k9"+/ü value-of-a-long-secret-0123456789'
   secrets.add(secret)
@@ -129,7 +129,7 @@ test.each([
   expect(masked).not.toContain(Buffer.from('long-secret').toString('hex'))
 })
 
-test('short values and words of every sentence are no known secrets', () => {
+test('ignores empty and short values', () => {
   const secrets = new KnownSecrets()
   secrets.add('', '   ', 'admin')
   expect(secrets.size).toBe(0)

@@ -13,21 +13,21 @@ const unread: Known = { state: 'unreadable', error: { kind: 'denied', message: '
 const limits = policy('limits', { paramKind: { apiVersion: 'rules/v1', kind: 'Limit' } })
 
 it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonly Known[], string | null]>([
-  ['all policies, even where there are none', null, null, [known(), { state: 'notServed' }], null],
-  ['a policy that is there', ['limits'], null, [known(limits)], null],
-  ['a policy of the draft', ['new'], [policy('new')], [known(limits)], null],
-  ['policies that are not there', ['limits', 'a', 'b'], null, [known(limits)], 'Policy not found: “a”, “b”.'],
-  ['a policy where not all may be read', ['a'], null, [known(limits), unread], null],
-  ['a policy where not all are read yet', ['a'], null, [known(limits), { state: 'loading' }], null],
+  ['all policies when none exist', null, null, [known(), { state: 'notServed' }], null],
+  ['an existing policy', ['limits'], null, [known(limits)], null],
+  ['a policy in the draft', ['new'], [policy('new')], [known(limits)], null],
+  ['missing policies', ['limits', 'a', 'b'], null, [known(limits)], 'Policy not found: “a”, “b”.'],
+  ['a policy when a list is unreadable', ['a'], null, [known(limits), unread], null],
+  ['a policy when a list is still loading', ['a'], null, [known(limits), { state: 'loading' }], null],
   [
-    'a draft of something else',
+    'a draft with only an unrelated object',
     null,
     [object('apps/v1', 'Deployment', 'x')],
     [known(limits)],
     'The draft contains no policy,',
   ],
   [
-    'a draft of something else beside a policy',
+    'a draft with an unrelated object and a policy',
     null,
     [object('apps/v1', 'Deployment', 'x'), policy('a')],
     [known()],
@@ -35,13 +35,13 @@ it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonl
   ],
   ['a draft of a parameter', null, [object('rules/v1', 'Limit', 'x')], [known(limits)], null],
   [
-    'a draft of a parameter nobody takes',
+    'a draft of an unused parameter kind',
     null,
     [object('rules/v2', 'Limit', 'x')],
     [known(limits)],
     'The draft contains no policy,',
   ],
-  ['a draft of what may be a parameter', null, [object('rules/v2', 'Limit', 'x')], [unread], null],
+  ['a draft of a possible parameter', null, [object('rules/v2', 'Limit', 'x')], [unread], null],
   ['a draft of a namespace', null, [object('v1', 'Namespace', 'x')], [known()], null],
   [
     'a draft of a webhook configuration',
@@ -50,13 +50,13 @@ it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonl
     [known()],
     null,
   ],
-])('asked for %s', (_what, policies, draft, of, said) => {
+])('validates a request for %s', (_what, policies, draft, of, said) => {
   const refusal = refusalOf({ policies, draft, known: of })
   if (said === null) expect(refusal).toBeNull()
   else expect(refusal?.message).toContain(said)
 })
 
-it('a namespace is missing where the server says so, not where it may not be read', async () => {
+it('treats a namespace as missing only if it is not found, not if it is forbidden', async () => {
   const api = {
     findKind: () => ({ resource: 'namespaces' }),
     get: async ({ name }: { readonly name: string }) => {

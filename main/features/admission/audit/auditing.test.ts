@@ -118,7 +118,7 @@ async function audited(objects: readonly KubeObject[], over: Audited = {}): Prom
 
 const none = new AbortController().signal
 
-it('policies that are not read in time are gaps, never no policies; files say so too', async () => {
+it('reports policy lists that time out as gaps, in the view and in exports', async () => {
   const auditing = await audited([policy, binding, configMap, namespace], { unread: kinds })
   const { state, gaps } = auditing.view()
   const texts = kinds.map(kind => `Timed out loading ${kind}.`)
@@ -131,7 +131,7 @@ it('policies that are not read in time are gaps, never no policies; files say so
   })
 }, 120_000)
 
-it('what was found is handed out for as long as the audit is open, in each format', async () => {
+it('exports the findings in every format while the audit is open', async () => {
   const auditing = await audited([policy, binding, configMap, namespace])
   expect(auditing.view()).toMatchObject({ state: 'done', gaps: [], totals: { findings: 1, omitted: 0 } })
   for (const format of ['csv', 'json', 'sarif'] as const)
@@ -157,10 +157,10 @@ const slow: KubeObject = {
 }
 
 it.each([
-  ['with the batch under way', systemClock],
-  ['in the middle of one', hurried],
+  ['after the current batch', systemClock],
+  ['during a batch', hurried],
 ])(
-  'a cancelled audit ends soon (%s), keeps what it found, and each file says that it is not whole',
+  'cancels promptly %s, keeps its findings and marks exports as incomplete',
   async (_how, clock) => {
     let cancelled = 0
     const auditing = await audited([slow, binding, namespace, ...many(20_000)], {

@@ -35,7 +35,7 @@ const probe: Probe = {
   user: { username: 'u', groups: [] },
 }
 
-it('what a thread has not answered yet is nothing and pending, and each is asked for once', async () => {
+it('returns empty results while jobs are pending, and deduplicates jobs', async () => {
   const { expressions, all } = settled()
   const hook = webhook('true', 'object.metadata.name == "x"', 'nonsense +')
   for (const _ of [1, 2, 3]) {
@@ -51,7 +51,7 @@ it('what a thread has not answered yet is nothing and pending, and each is asked
   expect([third?.compiled.issues.length, third?.compiled.message]).toEqual([1, expect.any(String)])
 }, 120_000)
 
-it('hostile expressions hold up no turn of this thread, and what is given up is named', async () => {
+it('does not block the main thread on expensive expressions, and reports those it skips', async () => {
   const { expressions, all } = settled()
   const nested = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(10)}true${')'.repeat(10)}`
   const hostile = webhook('"a".matches("(a+)+$")', nested, `${'('.repeat(20_000)}1${')'.repeat(20_000)}`)

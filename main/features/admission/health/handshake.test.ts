@@ -47,7 +47,7 @@ async function plain(onConnection: (socket: Socket) => void): Promise<Server> {
   return target
 }
 
-it('the chain is read under the name that is called, trusted or not, and nothing follows the handshake', async () => {
+it('sends SNI, returns an untrusted chain and sends no application data', async () => {
   const stream = streamTo(server)
   const chain = await presentedChain(stream, 'hook.acme.svc', signal)
   expect(chain.map(({ subject }) => subject)).toEqual(['CN=test', 'CN=hook authority'])
@@ -56,21 +56,21 @@ it('the chain is read under the name that is called, trusted or not, and nothing
   expect(seen.bytes).toBe(0)
 })
 
-it('a server without TLS is told', async () => {
+it('rejects if the server does not speak TLS', async () => {
   const target = await plain(socket => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'))
   await expect(presentedChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable', message: expect.stringMatching(/^The TLS handshake failed: /) },
   })
 })
 
-it('a server that ends at once is told', async () => {
+it('rejects if the server closes the connection immediately', async () => {
   const target = await plain(socket => socket.destroy())
   await expect(presentedChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable' },
   })
 })
 
-it('a server that says nothing is left when whoever asked goes away', async () => {
+it('destroys the stream if aborted while the server is unresponsive', async () => {
   const target = await plain(socket => opened.push(socket))
   const leaving = new AbortController()
   const stream = streamTo(target)

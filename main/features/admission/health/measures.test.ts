@@ -40,20 +40,20 @@ function answerWith(...chunks: readonly string[]): void {
   }
 }
 
-it('a line that comes in two parts is one, and the last needs no end', async () => {
+it('parses lines split across chunks and a final line without a newline', async () => {
   const text = `# HELP x\n${line(3)}other_metric 1\n${line(4).trim()}`
   answerWith(text.slice(0, 30), text.slice(30, 61), text.slice(61))
   const metrics = await readMeasures(session, new AbortController().signal)
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(7)
 })
 
-it('a line without end is cut and does not grow without bound', async () => {
+it('truncates overlong lines', async () => {
   answerWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${line(1)}`)
   const metrics = await readMeasures(session, new AbortController().signal)
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(1)
 })
 
-it('one who may not read them is told so, and asked no more often', async () => {
+it('reports forbidden metrics without retrying', async () => {
   server.answer = ({ url }, response) =>
     url === '/metrics' &&
     json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'no' })
@@ -68,7 +68,7 @@ it('one who may not read them is told so, and asked no more often', async () => 
   expect(server.to('/metrics').length - before).toBe(1)
 })
 
-it('subtracts only readings of the same process, and omits intervals without calls', async () => {
+it('diffs only scrapes of the same process, and omits intervals without calls', async () => {
   const serve = (process: number, calls: number): void =>
     answerWith(
       `apiserver_admission_webhook_admission_duration_seconds_count{name="a",type="admit"} ${calls}\n`,

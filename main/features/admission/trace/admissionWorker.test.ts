@@ -18,7 +18,7 @@ const slow = { type: 'parse', text: `a:\n${'- b: 1\n'.repeat(150_000)}` } as con
 const evaluate = (text: string) =>
   ({ type: 'evaluate', scratch: { type: 'expression', text }, request, minor: 36, now: 0 }) as const
 
-it('a computation that takes too long is given up, and the next one is answered', async () => {
+it('times out a slow job and runs the next one', async () => {
   const one = thread()
   await expect(one.run({ job: slow, world: 'w' }, { limit: 1 })).rejects.toMatchObject({
     body: { kind: 'invalid', reason: 'TookTooLong' },
@@ -27,7 +27,7 @@ it('a computation that takes too long is given up, and the next one is answered'
   expect(next).toMatchObject({ type: 'objects', objects: [{ object: { kind: 'A' } }] })
 })
 
-it('a computation is cancelled at once, and what waits behind it goes on', async () => {
+it('cancels a job immediately and runs the queued one', async () => {
   const one = thread()
   const abort = new AbortController()
   // Called when the job is sent to the worker.
@@ -45,7 +45,7 @@ it.each([
   [20, 2],
   [null, 1],
 ])(
-  'a thread without work for longer than %s ms is thread number %s when it is asked again',
+  'with idleMs %s, runs the next job on generation %s',
   async (idleAfter, number) => {
     const one = new AdmissionWorker({ idleAfter })
     threads.push(one)
@@ -63,7 +63,7 @@ it.each([
   60_000,
 )
 
-it('a new thread is told everything again', async () => {
+it('increments the generation after a restart', async () => {
   const one = thread()
   const generations: number[] = []
   const facts = (generation: number) => {
@@ -84,7 +84,7 @@ it.each([
   ['a megabyte of expression', Array(100_000).fill('true').join(' && ')],
   ['deep nesting', `${'('.repeat(20_000)}1${')'.repeat(20_000)}`],
 ])(
-  'hostile expressions end in time with an answer: %s',
+  'returns in time for a pathological expression: %s',
   async (_name, text) => {
     const one = thread()
     const began = performance.now()
@@ -98,7 +98,7 @@ it.each([
   30_000,
 )
 
-it('an expression is told with its parts, or with the place at which it is wrong', async () => {
+it('reports subexpression values, or the position of a syntax error', async () => {
   const one = thread()
   const { answer } = await one.run({
     job: evaluate('object.metadata.name == "y" || size(object.kind) > 3'),
@@ -122,7 +122,7 @@ it('an expression is told with its parts, or with the place at which it is wrong
   })
 })
 
-it('a job that is settled leaves nothing at the signal, however it ended', async () => {
+it('removes abort listeners after success, timeout and close', async () => {
   const one = thread()
   const { signal } = new AbortController()
   let listeners = 0
@@ -145,7 +145,7 @@ it('a job that is settled leaves nothing at the signal, however it ended', async
   expect(listeners).toBe(0)
 })
 
-it('an evaluation that is cancelled ends by itself, and its thread goes on knowing what it was told', async () => {
+it('cancels an evaluation without restarting the worker', async () => {
   const one = thread()
   const generations: number[] = []
   const facts = (generation: number) => {

@@ -58,7 +58,7 @@ function harness({ isProtected = false, refusal = '' } = {}) {
   } as unknown as ApiClient
   const watches = {
     objects: () => {
-      throw new Error('nothing is served that could be watched')
+      throw new Error('unexpected watch')
     },
   }
   const traces = createTraces({
@@ -78,21 +78,21 @@ function harness({ isProtected = false, refusal = '' } = {}) {
   return { check, writes }
 }
 
-it('a check is one dry run, after which prediction and server are compared', async () => {
+it('sends one dry run and compares it with the prediction', async () => {
   const { check, writes } = harness()
   expect(await check()).toMatchObject({ allowed: true, code: 201, trace: { verdict: 'allowed' } })
   expect(writes).toHaveLength(1)
   expect(writes[0]).toMatchObject({ method: 'POST', query: { dryRun: 'All', fieldManager: 'gatehouse' } })
 })
 
-it('a protected context asks for consent before webhooks are called', async () => {
+it('requires consent for a dry run in a read-only context', async () => {
   const { check, writes } = harness({ isProtected: true })
   await expect(check()).rejects.toMatchObject({ body: { kind: 'denied', reason: 'ConsentNeeded' } })
   expect(writes).toEqual([])
   expect(await check(true)).toMatchObject({ allowed: true })
 })
 
-it('a webhook that takes no dry runs is explained, and the prediction of the request itself stays', async () => {
+it('keeps the prediction when a webhook does not support dry run', async () => {
   const { check } = harness({ refusal: 'admission webhook "a.b.c" does not support dry run' })
   expect(await check()).toMatchObject({
     allowed: false,

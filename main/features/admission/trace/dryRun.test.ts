@@ -38,7 +38,7 @@ function client(answer: (request: ApiRequest) => Partial<ApiResponse>): {
 }
 const signal = new AbortController().signal
 
-it('a patch is not asked: what it results in is no patch', async () => {
+it('rejects a patch without sending a request', async () => {
   const { api, asked } = client(() => ({}))
   const patch = request({ operation: 'UPDATE', verb: 'patch' })
   await expect(dryRun(api, patch, null, signal)).rejects.toThrow(/Cannot dry-run a patch/)
@@ -62,7 +62,7 @@ it.each([
     '/api/v1/namespaces',
     true,
   ],
-] as const)('%o is asked as %s %s, always as a dry run', async (over, method, path, hasBody) => {
+] as const)('sends %o as a dry-run %s %s', async (over, method, path, hasBody) => {
   const { api, asked } = client(() => ({}))
   const seen = await dryRun(api, request(over as Partial<TraceRequest>), null, signal)
   expect(seen).toMatchObject({ allowed: true, code: 201, object: { kind: 'Pod' } })
@@ -71,14 +71,14 @@ it.each([
   expect(asked[0]?.body !== undefined).toBe(hasBody)
 })
 
-it('of a deletion the body asks for the dry run too: a server that finds one reads no query', async () => {
+it('sets dryRun in a DELETE body, which overrides the query string', async () => {
   const { api, asked } = client(() => ({}))
   await dryRun(api, request({ operation: 'DELETE', verb: 'delete', object: null }), null, signal)
   expect(asked[0]).toMatchObject({ body: dryRunDeleteBody, contentType: 'application/json' })
   expect(JSON.parse(dryRunDeleteBody)).toMatchObject({ kind: 'DeleteOptions', dryRun: ['All'] })
 })
 
-it('another user is impersonated, with groups', async () => {
+it('impersonates the user and groups', async () => {
   const { api, asked } = client(() => ({}))
   await dryRun(api, request(), { username: 'jürgen', groups: ['a', 'b'] }, signal)
   expect(asked[0]?.headers).toEqual({
@@ -87,7 +87,7 @@ it('another user is impersonated, with groups', async () => {
   })
 })
 
-it('a refusal is an observation, with the warnings that came with it', async () => {
+it('returns a denial with its warnings', async () => {
   const { api } = client(() => {
     throw new AppError({ kind: 'denied', status: 403, reason: 'Forbidden', message: 'no', warnings: ['w'] })
   })
@@ -101,18 +101,18 @@ it('a refusal is an observation, with the warnings that came with it', async () 
 })
 
 it.each([
-  ['a server that is not reached', { kind: 'unreachable', message: 'away' }, /away/],
-  ['a login that is needed', { kind: 'loginNeeded', status: 401, message: 'sign in' }, /sign in/],
+  ['an unreachable server', { kind: 'unreachable', message: 'away' }, /away/],
+  ['expired credentials', { kind: 'loginNeeded', status: 401, message: 'sign in' }, /sign in/],
   ...[500, 502, 503, 504].map(
     status =>
       [
-        `a server or a proxy at fault with ${status}`,
+        `a server or proxy error ${status}`,
         { kind: 'serverFault', status, message: 'Internal error occurred: etcd is away' },
         /etcd is away/,
       ] as const,
   ),
   [
-    'impersonation that is not permitted',
+    'forbidden impersonation',
     {
       kind: 'denied',
       status: 403,
@@ -120,14 +120,14 @@ it.each([
     },
     /No permission to impersonate v/,
   ],
-] as const)('is no answer of admission: %s', async (_name, body, expected) => {
+] as const)('throws for an error unrelated to admission: %s', async (_name, body, expected) => {
   const { api } = client(() => {
     throw new AppError(body)
   })
   await expect(dryRun(api, request(), { username: 'v', groups: [] }, signal)).rejects.toThrow(expected)
 })
 
-it('a webhook that fails is an answer of admission, whatever its status', async () => {
+it('treats a 500 from a failing webhook as a denial', async () => {
   const message = 'Internal error occurred: failed calling webhook "a.b.c": no endpoints'
   const { api } = client(() => {
     throw new AppError({ kind: 'serverFault', status: 500, reason: 'InternalError', message })
@@ -139,11 +139,11 @@ const accounts = { group: '', version: 'v1', resource: 'serviceaccounts' }
 const machines = { group: 'subresources.kubevirt.io', version: 'v1', resource: 'virtualmachines' }
 
 it.each([
-  ['a connection', { operation: 'CONNECT' }],
+  ['a CONNECT request', { operation: 'CONNECT' }],
   ['a request without an object', { isObjectKnown: false }],
-  ['a token, which would be issued', { resource: accounts, subresource: 'token' }],
-  ['an action of another server', { resource: machines, subresource: 'start', verb: 'update' }],
-] as const)('no dry run is sent of %s', async (_name, over) => {
+  ['a token request', { resource: accounts, subresource: 'token' }],
+  ['an aggregated API subresource', { resource: machines, subresource: 'start', verb: 'update' }],
+] as const)('does not send a dry run for %s', async (_name, over) => {
   const { api, asked } = client(() => ({}))
   await expect(dryRun(api, request(over), null, signal)).rejects.toMatchObject({
     body: { reason: 'NoDryRun' },

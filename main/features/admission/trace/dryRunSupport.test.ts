@@ -28,13 +28,17 @@ function client(
 it.each([
   ['a built-in group', { group: 'apps', version: 'v1', resource: 'deployments', subresource: '' }, {}],
   [
-    'an operation that names it',
+    'an operation that declares dryRun',
     things,
     { [documented]: { paths: { [places]: { post: { parameters: dry } } } } },
   ],
-  ['a path that names it', things, { [documented]: { paths: { [places]: { parameters: dry, post: {} } } } }],
   [
-    'an operation that refers to it',
+    'a path that declares dryRun',
+    things,
+    { [documented]: { paths: { [places]: { parameters: dry, post: {} } } } },
+  ],
+  [
+    'an operation that declares dryRun by $ref',
     things,
     {
       [documented]: {
@@ -44,40 +48,37 @@ it.each([
     },
   ],
   ['a custom kind', things, { [defined]: { spec: { versions: [{ name: 'v1', served: true }] } } }],
-])('a server takes the dry run of %s', async (_what, target, documents) => {
+])('allows a dry run for %s', async (_what, target, documents) => {
   const { api, asked } = client(documents)
   await expect(assertDryRunSupported(api, 'POST', target, signal)).resolves.toBeUndefined()
   expect(asked.filter(each => !each.startsWith('GET '))).toEqual([])
 })
 
 it.each([
-  ['that says nothing', {}],
+  ['there is no OpenAPI document or CRD', {}],
   [
-    'that takes it for something else',
+    'only another method declares dryRun',
     { [documented]: { paths: { [places]: { put: { parameters: dry } } } } },
   ],
   [
-    'that takes it elsewhere',
+    'dryRun is a header parameter',
     { [documented]: { paths: { [places]: { post: { parameters: [{ name: 'dryRun', in: 'header' }] } } } } },
   ],
-  ['whose description is odd', { [documented]: { paths: { [places]: { post: { parameters: 'dryRun' } } } } }],
-  ['whose description is none', { [documented]: [] }],
   [
-    'with a definition of another version',
-    { [defined]: { spec: { versions: [{ name: 'v2', served: true }] } } },
+    'the parameters are malformed',
+    { [documented]: { paths: { [places]: { post: { parameters: 'dryRun' } } } } },
   ],
-  [
-    'with a version that is not served',
-    { [defined]: { spec: { versions: [{ name: 'v1', served: false }] } } },
-  ],
-])('no dry run is sent to a server %s', async (_what, documents) => {
+  ['the OpenAPI document is malformed', { [documented]: [] }],
+  ['the CRD has only another version', { [defined]: { spec: { versions: [{ name: 'v2', served: true }] } } }],
+  ['the CRD version is not served', { [defined]: { spec: { versions: [{ name: 'v1', served: false }] } } }],
+])('rejects a dry run when %s', async (_what, documents) => {
   const { api } = client(documents)
   await expect(assertDryRunSupported(api, 'POST', things, signal)).rejects.toMatchObject({
     body: { reason: 'NoDryRun', message: expect.stringContaining('could make a real change') },
   })
 })
 
-it('a document that must not be read says nothing, and one that is away is an error', async () => {
+it('treats a forbidden document as missing, but propagates network errors', async () => {
   await expect(assertDryRunSupported(client({}, 'denied').api, 'POST', things, signal)).rejects.toThrow(
     /could make a real change/,
   )
@@ -89,11 +90,8 @@ it('a document that must not be read says nothing, and one that is away is an er
 it.each([
   [{ group: '', version: 'v1', resource: 'serviceaccounts', subresource: 'token' }, /real token/],
   [{ ...things, subresource: 'start' }, /may ignore dryRun for things\/start/],
-] as const)(
-  'a subresource %o that no server is known to look at it for is not asked about',
-  async (target, why) => {
-    const { api, asked } = client({})
-    await expect(assertDryRunSupported(api, 'POST', target, signal)).rejects.toThrow(why)
-    expect(asked).toEqual([])
-  },
-)
+] as const)('rejects the unsafe subresource %o without sending a request', async (target, why) => {
+  const { api, asked } = client({})
+  await expect(assertDryRunSupported(api, 'POST', target, signal)).rejects.toThrow(why)
+  expect(asked).toEqual([])
+})

@@ -97,7 +97,7 @@ const webhooks = (count: number): readonly KubeObject[] =>
     })),
   }))
 
-describe('what would stop a program leaves this one running', () => {
+describe('pathological input does not block the main thread', () => {
   it.each([
     ['nested-yaml', `a: ${'['.repeat(10_000)}${']'.repeat(10_000)}`],
     ['nested-mappings', Array.from({ length: 3000 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
@@ -106,13 +106,13 @@ describe('what would stop a program leaves this one running', () => {
     ['tags', `a: !<${'x'.repeat(500_000)}> y`],
     ['one-long-line', `a: "${'\\u0000'.repeat(400_000)}"`],
     ['merge-keys', `${bomb}\nb: { <<: [${'*a0, '.repeat(1000)}] }`],
-  ])('%s in what is pasted', async (name, text) => {
+  ])('parses or rejects %s', async (name, text) => {
     const outcome = await measured(name, parse(text))
     const problem = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
     expect(problem).toMatch(/nested|alias|Syntax error|too large|given up|memory|"type":"objects"/)
   })
 
-  it('3 MB of YAML, from its text to the frames that a page gets of its way', async () => {
+  it('parses, traces and encodes 3 MB of YAML', async () => {
     const lines = Array.from({ length: 60_000 }, (_, at) => `  key-${at}: "${'v'.repeat(36)}"`)
     const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n${lines.join('\n')}`
     const before = process.threadCpuUsage()
@@ -139,13 +139,13 @@ describe('what would stop a program leaves this one running', () => {
     expect(JSON.parse(objectsText).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
   })
 
-  it('10,000 webhooks', async () => {
+  it('traces 10,000 webhooks', async () => {
     const facts = [known('ValidatingWebhookConfiguration', webhooks(10_000))]
     const outcome = await measured('webhooks', traced(), facts)
     expect(typeof outcome === 'string' ? outcome : outcome.trace.steps.length).toBeGreaterThan(0)
   })
 
-  it('an object that is nested 10,000 deep is told to be so', async () => {
+  it('handles a deeply nested object', async () => {
     const outcome = await measured(
       'nested-object',
       traced({ object: { ...object, data: nested(5000) } as never }),
@@ -153,7 +153,7 @@ describe('what would stop a program leaves this one running', () => {
     expect(typeof outcome === 'string' ? outcome : outcome.trace.verdict).not.toBe('')
   })
 
-  it('an expression that does not end is cancelled at once, and the next is answered', async () => {
+  it('cancels a long job immediately and runs the next one', async () => {
     const text = `${'[1,2,3,4,5,6,7,8,9].all(a,'.repeat(12)}true${')'.repeat(12)}`
     const abort = new AbortController()
     const evaluation = {

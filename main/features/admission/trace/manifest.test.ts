@@ -12,7 +12,7 @@ const invalid = (message: unknown, line?: number, column?: number) => ({
   },
 })
 
-it('reads documents, lists and JSON, and says where each begins', () => {
+it('parses YAML documents, lists and JSON with their start lines', () => {
   const read = readManifest(
     'kind: A\n---\n# nothing\n---\nkind: B\n---\n{"kind": "XList", "items": [{"kind": "C"}]}\n',
   )
@@ -26,7 +26,7 @@ it('reads documents, lists and JSON, and says where each begins', () => {
   })
 })
 
-it('reads scalars as the tools of Kubernetes do', () => {
+it('parses scalars like kubectl', () => {
   const read = readOneObject('a: yes\nb: 0644\nc: 22:22\nd: 2001-01-01\ne: "off"\n')
   expect(read).toMatchObject({ object: { a: true, b: 420, c: '22:22', d: '2001-01-01', e: 'off' } })
 })
@@ -45,11 +45,11 @@ it.each([
   ['a: &a [*a]\n', { type: 'invalid' }],
   ['a: 1\nb: "x\0y"\n', invalid(expect.stringContaining('control character'), 2, 6)],
   ['a: "\u007f"', invalid(expect.stringContaining('control character'), 1, 5)],
-])('%#: refuses what is no single object, with its place', (text, expected) => {
+])('%#: rejects input that is not a single object, with the error position', (text, expected) => {
   expect(readOneObject(text)).toMatchObject(expected)
 })
 
-it('refuses aliases that multiply', () => {
+it('rejects exponential alias expansion', () => {
   const lines = ['a0: &a0 [x, x, x, x, x, x, x, x, x, x]']
   for (let at = 1; at < 12; at++)
     lines.push(
@@ -60,7 +60,7 @@ it('refuses aliases that multiply', () => {
   expect(readManifest(lines.join('\n'))).toMatchObject(invalid(expect.stringContaining('aliases')))
 })
 
-it('takes merge keys that occur twice, and finds a key that does at any depth', () => {
+it('supports merge keys and detects nested duplicate keys', () => {
   expect(readOneObject('a: &a {x: 1}\nb:\n  <<: *a\n  z: 2\n')).toMatchObject({
     object: { b: { x: 1, z: 2 } },
   })

@@ -24,7 +24,7 @@ const trace = (over: Partial<Trace>): Trace => ({
 })
 const masked = (object: KubeObject): KubeObject => ({ ...object, data: { key: 'masked' } })
 
-it('a Secret is masked, and so is every text that repeats a value of it, as written or decoded', () => {
+it('masks a Secret and any text containing its encoded or decoded values', () => {
   const object = secret('open "sesame"') as unknown as Trace['objects'][number]
   const next = maskTrace(
     trace({
@@ -39,19 +39,19 @@ it('a Secret is masked, and so is every text that repeats a value of it, as writ
   expect(JSON.stringify(next)).not.toMatch(/sesame|b3Blbi/)
 })
 
-it('values of Secrets that are parameters do not leave either, and other texts stay', () => {
+it('masks the values of parameter Secrets and preserves other text', () => {
   const next = maskTrace(trace({ warnings: ['token abcd-1234', 'name s'] }), [secret('abcd-1234')], masked)
   expect(next.warnings).toEqual(['token (hidden: Secret value)', 'name s'])
 })
 
-it('of a value that holds another one nothing is left, and short ones blank out no words', () => {
+it('masks longer values first and ignores very short ones', () => {
   expect(maskTexts(['long-value-1', 'a b'], [secret('value'), secret('long-value-1'), secret('a')])).toEqual([
     '(hidden: Secret value)',
     'a b',
   ])
 })
 
-it('tokens do not leave, neither where they stand nor where a text repeats them', () => {
+it('masks tokens in objects and in messages', () => {
   const issued = {
     apiVersion: 'authentication.k8s.io/v1',
     kind: 'TokenRequest',
@@ -67,7 +67,7 @@ it('tokens do not leave, neither where they stand nor where a text repeats them'
   expect(next.objects).toMatchObject([{ kind: 'TokenRequest' }, { kind: 'TokenReview' }])
 })
 
-it('nothing is left of what was applied before, or of a value in a table', () => {
+it('masks last-applied values and CSV-escaped values', () => {
   const applied = JSON.stringify({ kind: 'Secret', stringData: { key: 'former-value' } })
   const held = {
     ...secret('open "Sesame"'),
@@ -77,7 +77,7 @@ it('nothing is left of what was applied before, or of a value in a table', () =>
   expect(maskTexts(texts, [held]).join()).not.toMatch(/former-value|Sesame/)
 })
 
-it('without Secrets the trace is the same one', () => {
+it('returns the same trace if there are no Secrets', () => {
   const same = trace({ objects: [{ kind: 'ConfigMap' }] })
   expect(maskTrace(same, [], masked)).toBe(same)
 })

@@ -44,7 +44,7 @@ const seen = (over: Partial<Observation> = {}): Observation => ({
 const refused = (message: string, code = 403) =>
   seen({ allowed: false, code, reason: 'Forbidden', message, object: null })
 
-describe('who refused', () => {
+describe('denial attribution', () => {
   it.each([
     ['admission webhook "a.b.c" denied the request: no', 403, { webhook: 'a.b.c' }],
     ['admission webhook "a.b.c" denied the request without explanation', 400, { webhook: 'a.b.c' }],
@@ -97,19 +97,19 @@ describe('who refused', () => {
     expect(whoRefused(message, code)).toMatchObject(expected)
   })
 
-  it('nobody that is known', () => {
+  it('returns null for an unrecognized message', () => {
     expect(whoRefused('configmaps "x" already exists', 409)).toBeNull()
     expect(whoWarned('whatever')).toBeNull()
   })
 })
 
-it('an allowed request confirms what was predicted, without differences', () => {
+it('confirms a correct prediction of an allowed request', () => {
   const { trace: next, differences } = observe(trace([step({})]), seen())
   expect(differences).toEqual([])
   expect(next).toMatchObject({ verdict: 'allowed', steps: [{ outcome: 'passed', certainty: 'observed' }] })
 })
 
-it('a single webhook whose answer was unknown is what changed the object', () => {
+it('attributes a change to the only called mutating webhook', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
   const { trace: next, differences } = observe(trace([hook('one')], { verdict: 'unknown' }), seen({ object }))
   expect(differences).toEqual([])
@@ -122,7 +122,7 @@ it('a single webhook whose answer was unknown is what changed the object', () =>
   expect(next.objects.at(-1)).toEqual(object)
 })
 
-it('of several webhooks none is blamed for a change', () => {
+it('lists all candidates when several webhooks could have made a change', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
   const { trace: next } = observe(trace([hook('one'), hook('two')]), seen({ object }))
   expect(next.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
@@ -130,27 +130,27 @@ it('of several webhooks none is blamed for a change', () => {
   expect(next.steps[1]?.change?.among).toEqual(['one', 'two'])
 })
 
-it('what a server assigns to a new object is nobody’s change', () => {
+it('ignores server-assigned metadata', () => {
   const metadata = { name: 'x', uid: 'u', creationTimestamp: 'now', generation: 1, managedFields: [] }
   const object = { kind: 'ConfigMap', metadata, data: { a: '2' } }
   const { trace: next } = observe(trace([hook('one')]), seen({ object }))
   expect(next.objects.at(-1)).toEqual({ kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } })
 })
 
-it('an object that nobody could have changed is a difference', () => {
+it('reports an unexplained change as a difference', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
   const { differences } = observe(trace([step({})]), seen({ object }))
   expect(differences).toEqual([expect.stringContaining('data.a')])
 })
 
-it('letters that a server draws at the end of a name are no difference', () => {
+it('ignores random name suffixes', () => {
   const named = (name: string) => ({ kind: 'Pod', metadata: { name: 'x' }, spec: { volumes: [{ name }] } })
   const predicted = trace([step({})], { objects: [named('token-xxxxx')] })
   expect(observe(predicted, seen({ object: named('token-b4n2z') })).differences).toEqual([])
   expect(observe(predicted, seen({ object: named('other-b4n2z') })).differences).toHaveLength(1)
 })
 
-it('a refusal ends at the one who refused; what came before let it pass', () => {
+it('marks steps before a denial as passed and later steps as not reached', () => {
   const steps = [hook('one'), hook('two'), step({})]
   const { trace: next, differences } = observe(
     trace(steps, { verdict: 'unknown' }),
@@ -170,21 +170,21 @@ it('a refusal ends at the one who refused; what came before let it pass', () => 
 
 it.each([
   [
-    'another refuses',
+    'a different step denies',
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     refused('violates PodSecurity "x"'),
     /denied by PodSecurity, but Gatehouse predicted a denial by /,
   ],
   [
-    'it was to be allowed',
+    'a denial is unexpected',
     {},
     step({}),
     refused(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: n`),
     /predicted that the request would be allowed/,
   ],
   [
-    'it was to be refused',
+    'a predicted denial does not occur',
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     seen(),
@@ -192,12 +192,12 @@ it.each([
   ],
   ['the server does not warn', { warnings: ['w'] }, step({}), seen(), /Predicted warning not returned: w/],
   ['the server warns', {}, step({}), seen({ warnings: ['new'] }), /Unexpected warning: new/],
-])('differences are told: %s', (_name, over, only, observation, expected) => {
+])('reports a difference when %s', (_name, over, only, observation, expected) => {
   const { differences } = observe(trace([only], over), observation)
   expect(differences.join(' ')).toMatch(expected)
 })
 
-it('a warning of a policy is put to its step', () => {
+it('attributes a policy warning to its step', () => {
   const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': odd`
   const { trace: next, differences } = observe(
     trace([step({ binding: 'b', outcome: 'unknown' })]),
@@ -207,7 +207,7 @@ it('a warning of a policy is put to its step', () => {
   expect(differences).toEqual([])
 })
 
-it('an observed webhook is told without what only a call could tell', () => {
+it('removes the dry run hint from an observed webhook', () => {
   const matchReason = 'Matches rules[0] (pods).'
   const reason = `${matchReason} Run a dry run to see the webhook’s response.`
   const [one] = observe(trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }), seen())
@@ -215,7 +215,7 @@ it('an observed webhook is told without what only a call could tell', () => {
   expect(one?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')
 })
 
-it('a webhook whose failure is ignored let the request pass or could not be called', () => {
+it('notes that an ignored failure or a non-match also looks like a pass', () => {
   const open = { ...hook('one'), failurePolicy: 'Ignore' }
   expect(observe(trace([open]), seen()).trace.steps[0]?.reason).toMatch(
     /, or the call failed and was ignored/,
@@ -224,7 +224,7 @@ it('a webhook whose failure is ignored let the request pass or could not be call
   expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/either passed or did not match/)
 })
 
-it('an error that its failure policy ignores is not left open', () => {
+it('marks an ignored evaluation error as observed', () => {
   const failing = step({ outcome: 'error', certainty: 'unknown', reason: 'It cannot be evaluated.' })
   expect(observe(trace([failing]), seen()).trace.steps[0]).toMatchObject({
     outcome: 'error',
@@ -233,14 +233,14 @@ it('an error that its failure policy ignores is not left open', () => {
   })
 })
 
-describe('of several parameters', () => {
+describe('a denial by a binding with several parameters', () => {
   const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
   const status = { code: 422, reason: 'Invalid', message: text }
   const of = (param: string, over: Partial<TraceStep> = {}) => step({ binding: 'b', param, ...over })
   const stepsOf = (steps: readonly TraceStep[]) =>
     observe(trace(steps, { verdict: 'unknown' }), refused(text, 422)).trace.steps
 
-  it('the one that was predicted to refuse did', () => {
+  it('prefers the step that predicted the same message', () => {
     const steps = stepsOf([
       of('a'),
       of('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
@@ -253,7 +253,7 @@ describe('of several parameters', () => {
     ])
   })
 
-  it('else the one that was open did', () => {
+  it('falls back to the step with an unknown outcome', () => {
     const steps = stepsOf([of('a'), of('b', { outcome: 'unknown', certainty: 'unknown' })])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
@@ -261,7 +261,7 @@ describe('of several parameters', () => {
     ])
   })
 
-  it('else none is blamed, and the refusal stands for itself', () => {
+  it('adds a separate step if the parameter is ambiguous', () => {
     const steps = stepsOf([
       of('a'),
       of('b'),
@@ -278,7 +278,7 @@ describe('of several parameters', () => {
   })
 })
 
-describe('words of the server', () => {
+describe('denial messages', () => {
   const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
   const predicted = (message: string) =>
     step({
@@ -288,18 +288,18 @@ describe('words of the server', () => {
       status: { code: 422, reason: 'Invalid', message },
     })
 
-  it('are no difference where the step was predicted to use them, though the whole was not known', () => {
+  it('reports no difference if the message matches, even with an unknown verdict', () => {
     expect(observe(trace([predicted(text)], { verdict: 'unknown' }), refused(text, 422)).differences).toEqual(
       [],
     )
   })
 
-  it('are told beside those that were predicted', () => {
+  it('reports both messages if they differ', () => {
     const { differences } = observe(trace([predicted('else')], { verdict: 'unknown' }), refused(text, 422))
     expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: else`])
   })
 
-  it('for a connection that fails are those of its network', () => {
+  it('ignores the network error at the end of a failed call', () => {
     const of = (end: string) =>
       `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${end}`
     const call = {
@@ -316,7 +316,7 @@ describe('words of the server', () => {
   })
 })
 
-it('what was not to be reached and was is not told to be unreached', () => {
+it('clears isNotReached on steps that the dry run reached', () => {
   const first = step({ name: 'q', phase: 'builtIn', kind: 'ResourceQuota', outcome: 'denied' })
   const behind = step({ outcome: 'skipped', isNotReached: true, binding: 'b' })
   const steps = [first, behind]
@@ -333,7 +333,7 @@ it('what was not to be reached and was is not told to be unreached', () => {
   ])
 })
 
-describe('a warning of a policy in the answer to a refused request', () => {
+describe('policy warnings', () => {
   const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': odd`
   const other = `ValidatingAdmissionPolicy 'limits' with binding 'l' denied request: no`
   const limits = step({ name: 'limits', binding: 'l', outcome: 'denied', certainty: 'unknown' })
@@ -341,8 +341,8 @@ describe('a warning of a policy in the answer to a refused request', () => {
   it.each<[string, Partial<TraceStep>]>([
     ['predicted', { outcome: 'warned' }],
     ['unknown', { outcome: 'unknown', certainty: 'unknown' }],
-    ['said not to be reached', { outcome: 'skipped', isNotReached: true }],
-  ])('marks its step, which was %s', (_name, over) => {
+    ['predicted to be skipped', { outcome: 'skipped', isNotReached: true }],
+  ])('marks the step as warned if it was %s', (_name, over) => {
     const { trace: next } = observe(
       trace([limits, step({ binding: 'b', ...over })], { verdict: 'unknown' }),
       {
@@ -354,7 +354,7 @@ describe('a warning of a policy in the answer to a refused request', () => {
     expect(next.steps[1]?.isNotReached).toBeUndefined()
   })
 
-  it('is not missed where the request ended before its policy', () => {
+  it('does not expect a warning from a policy that was not reached', () => {
     const { differences } = observe(
       trace([hook('w'), step({ binding: 'b', outcome: 'warned' })], {
         verdict: 'unknown',
@@ -365,7 +365,7 @@ describe('a warning of a policy in the answer to a refused request', () => {
     expect(differences).toEqual([])
   })
 
-  it('that was predicted and did not come leaves no step that warns', () => {
+  it('marks the step as passed if a predicted warning is not returned', () => {
     const { trace: next } = observe(
       trace([step({ binding: 'b', outcome: 'warned' })], { warnings: [warning] }),
       seen(),
@@ -374,7 +374,7 @@ describe('a warning of a policy in the answer to a refused request', () => {
   })
 })
 
-it('attributes a timeout to the called webhooks, and has no verdict without any', () => {
+it('attributes a timeout to the called webhooks, or reports unknown if there are none', () => {
   const timeout = refused('Timeout: request did not complete within requested timeout', 504)
   const { steps } = observe(trace([{ ...hook('slow'), timeoutSeconds: 30 }]), timeout).trace
   expect(steps.at(-1)?.reason).toContain('slow (timeout 30 s)')

@@ -12,7 +12,7 @@ data: {long: text}
 `
 const request = configMapRequest('shop', 'own')
 
-it('an outline holds what a request is built from, and nothing else', () => {
+it('keeps only the fields needed to build a request', () => {
   expect(outlineOf(readManifest(text))).toEqual({
     type: 'objects',
     objects: [{ object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } }, line: 1 }],
@@ -24,11 +24,11 @@ it.each([
   ['metadata: [a]', { metadata: [] }],
   ['metadata: null\nkind: A', { metadata: null, kind: 'A' }],
   ['metadata: {name: {a: b}, generateName: x}', { metadata: { name: [], generateName: 'x' } }],
-])('odd shapes stay odd in an outline: %s', (odd, object) => {
+])('preserves malformed field types: %s', (odd, object) => {
   expect(outlineOf(readManifest(odd))).toMatchObject({ objects: [{ object }] })
 })
 
-it('a request is completed to the object of the text, in the place that it was given', () => {
+it("restores the full object and keeps the request's namespace", () => {
   const whole = completed(request, { object: text }, readManifest)
   expect(whole).toEqual({
     ...request,
@@ -42,7 +42,7 @@ it('a request is completed to the object of the text, in the place that it was g
   expect(completed(request, undefined, readManifest)).toBe(request)
 })
 
-it('the object before is completed from its own text', () => {
+it('restores the old object from its own manifest', () => {
   const old = text.replace('text}', 'before}')
   const asked = { ...request, oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } } }
   const { object, oldObject } = completed(asked, { object: text, oldObject: old }, readManifest)
@@ -50,7 +50,7 @@ it('the object before is completed from its own text', () => {
   expect(oldObject).toMatchObject({ data: { long: 'before' }, metadata: { labels: { a: 'b' } } })
 })
 
-it('large objects become text, small ones and Secrets do not', () => {
+it('serializes large objects, but not small objects or Secrets', () => {
   const large = { kind: 'ConfigMap', data: { a: 'x'.repeat(largeText) } }
   expect(JSON.parse(asText([large, null]) ?? '')).toEqual([large, null])
   expect(asText([{ kind: 'ConfigMap' }])).toBeUndefined()

@@ -28,7 +28,7 @@ const configMap = (bytes: number, operation: TraceRequest['operation'] = 'CREATE
     object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { a: 'x'.repeat(bytes) } },
   }) as unknown as TraceRequest
 
-it('what a server does not even read is refused before all but authorization', () => {
+it('denies an oversized request right after authorization', () => {
   const sized = withSize(trace(), configMap(3_200_000))
   expect(sized).toMatchObject({
     verdict: 'denied',
@@ -48,21 +48,24 @@ it('what a server does not even read is refused before all but authorization', (
   ])
 })
 
-it.each(['denied', 'unknown'] as const)('where authorization is %s the size is told beside it', outcome => {
-  const sized = withSize(trace(outcome), configMap(3_200_000))
-  expect([sized.verdict, sized.steps.length]).toEqual(['allowed', 3])
-  expect(sized.assumptions[0]).toContain('3,145,728')
-})
+it.each(['denied', 'unknown'] as const)(
+  'reports the size as an assumption when authorization is %s',
+  outcome => {
+    const sized = withSize(trace(outcome), configMap(3_200_000))
+    expect([sized.verdict, sized.steps.length]).toEqual(['allowed', 3])
+    expect(sized.assumptions[0]).toContain('3,145,728')
+  },
+)
 
 it.each([
   ['a small object', 1000, 0],
-  ['more values than a ConfigMap may have', 1_100_000, 1],
-  ['more than the store takes', 1_600_000, 2],
-])('%s', (_what, bytes, assumptions) => {
+  ['over the ConfigMap limit', 1_100_000, 1],
+  ['over the etcd limit', 1_600_000, 2],
+])('adds an assumption for each exceeded limit: %s', (_what, bytes, assumptions) => {
   const sized = withSize(trace(), configMap(bytes))
   expect([sized.verdict, sized.assumptions.length]).toEqual(['allowed', assumptions])
 })
 
-it('a deletion carries no object', () => {
+it('ignores the object size for DELETE', () => {
   expect(withSize(trace(), configMap(4_000_000, 'DELETE'))).toEqual(trace())
 })

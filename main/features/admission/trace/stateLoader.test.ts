@@ -71,7 +71,7 @@ function stage(count: number) {
 const objectsIn = (facts: ReturnType<ClusterStateLoader['updates']>) =>
   facts.flatMap(fact => (fact.type === 'objects' ? [fact] : []))
 
-it('a change among 20,000 objects costs no walk through them, and is told alone', () => {
+it('sends only the changed object without iterating over all 20,000', () => {
   const { feed, objects, put, remove } = stage(20_000)
   feed.load([wish])
   expect(objectsIn(feed.updates(1))[0]?.put.length).toBe(20_000)
@@ -97,7 +97,7 @@ it('a change among 20,000 objects costs no walk through them, and is told alone'
   reportBudget('trace.feed-change', median, 'ms', 5)
 })
 
-it('a new thread is told everything, and a lost connection is told with its time', () => {
+it('resends everything to a new worker, and reports when the data became stale', () => {
   const { feed, phase, put } = stage(3)
   feed.load([wish])
   feed.updates(1)
@@ -111,7 +111,7 @@ it('a new thread is told everything, and a lost connection is told with its time
   expect(feed.known(wish.wanted)).toMatchObject({ items: [{ kind: 'ConfigMap' }, {}, {}] })
 })
 
-it('what is given up and asked for again is told anew', () => {
+it('resends a dependency that is released and loaded again', () => {
   const { feed } = stage(2)
   feed.load([wish])
   feed.updates(1)

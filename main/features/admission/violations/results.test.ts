@@ -38,7 +38,7 @@ const audited = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding =
 })
 const window = { start: 0, count: 10 }
 
-it('keeps nothing of passed, skipped and malformed results', () => {
+it('drops passed, skipped and malformed results', () => {
   expect(
     report([failure({ result: 'pass' }), failure({ result: 'skip' }), null, 'x', { result: 'constructor' }]),
   ).toEqual([])
@@ -55,12 +55,12 @@ it.each([
   expect(report([failure(result)])[0]?.findings).toMatchObject([{ kind, policy, effect: 'reported' }])
 })
 
-it('lists a result of two reports once, with the newer time', () => {
+it('deduplicates a result across reports and keeps the latest time', () => {
   const reports = [5, 9, 7].flatMap(seconds => report([failure({ timestamp: { seconds } })]))
   expect(mergeResults([], [], reports).rows).toMatchObject([{ time: 9000 }])
 })
 
-it('says that a constraint is capped until the audit lists all its violations', () => {
+it('marks a constraint as capped until the audit lists all its violations', () => {
   const reported = constraint(['a'], 3)
   const alone = mergeResults([], [], reported)
   expect(alone.caps).toEqual([{ policy: 'owner', binding: 'own', listed: 1, total: 3 }])
@@ -119,7 +119,7 @@ it('scopes, filters, sorts and groups', () => {
   expect(groupRows(results.rows, 'policy')).toMatchObject([{ violations: 2 }, { violations: 1, others: 4 }])
 })
 
-it('folds the results of a workload into one row for each rule and result', () => {
+it("groups a workload's results into one row per rule and result", () => {
   const web = { ...pod('web'), apiVersion: 'apps/v1', kind: 'Deployment' }
   const ownerOf: OwnerOf = each => (each.name.startsWith('web-') ? web : each)
   const results = mergeResults(
