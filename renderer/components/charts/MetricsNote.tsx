@@ -2,7 +2,7 @@ import { Age, Chip } from '#renderer/components/ui/index.ts'
 import type { MetricsState } from '#shared/ipc/index.ts'
 import styles from './MetricsNote.module.css'
 
-/** What must be said of the figures of use; nothing while they are live and whole. */
+/** Explains missing, partial or stale metrics. Renders nothing if they are live and complete. */
 export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
   const { state, error, at, namespaces } = metrics
   switch (state) {

@@ -11,7 +11,7 @@ export interface TimeChartProps extends Plotted {
   readonly title: string
 }
 
-/** Lines over time with a legend that tells the latest values, or those of the moment pointed at. */
+/** A time series chart. The legend shows the latest values, or the values at the hovered time. */
 export function TimeChart({ title, ...plotted }: TimeChartProps) {
   const [pointed, setPointed] = useState<number | null>(null)
   const place = usePlot(plotted, setPointed)
@@ -63,20 +63,20 @@ function summary(title: string, { unit, times, lines, bounds }: Plotted): string
   return `${title}${since}: ${[...parts, ...limits].join('; ')}`
 }
 
-/** Keeps a plot in the element for as long as it is there. */
+/** Creates a plot in the returned container and destroys it on unmount. */
 function usePlot(plotted: Plotted, onPoint: (index: number | null) => void) {
   const place = useRef<HTMLDivElement>(null)
   const plot = useRef<Plot | null>(null)
   const [theme, setTheme] = useState(0)
   const latest = useEffectEvent(() => plotted)
-  // Other lines or bounds make another plot; other values only fill it anew.
+  // The plot is recreated when the lines or bounds change. New values only update its data.
   const shape = JSON.stringify([
     plotted.unit,
     plotted.lines.map(({ name }) => name),
     plotted.bounds.map(({ name, value }) => [name, value]),
   ])
   useEffect(() => onThemeChange(() => setTheme(count => count + 1)), [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the shape and the theme stand for what is drawn
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated only when its shape or the theme changes
   useEffect(() => {
     const element = place.current
     if (element === null) return

@@ -9,7 +9,10 @@ export interface UsageBarProps {
   readonly bound?: BoundWord
 }
 
-/** The use of one resource with a bar against its limit or request. All of it is in its title, and read out. */
+/**
+ * Shows a resource's usage as a bar relative to its limit or request. The tooltip and screen reader text have
+ * the full details.
+ */
 export function UsageBar({ unit, figure, bound = 'limit' }: UsageBarProps) {
   const { text, share, mark, level, words } = drawnFigure(unit, figure, bound)
   return (

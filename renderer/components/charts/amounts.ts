@@ -1,15 +1,15 @@
-/** CPU is counted in thousandths of a core, memory in bytes. */
+/** CPU is measured in millicores and memory in bytes. */
 export type Unit = 'cpu' | 'memory'
 
 const powers = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const
 
-/** An amount as kubectl writes it: `12m`, `1.25`, `345Mi`, `1.2Gi`. Small CPU is rounded up, as there. */
+/** Formats a quantity like kubectl: `12m`, `1.25`, `345Mi`, `1.2Gi`. Millicores are rounded up. */
 export function amountText(unit: Unit, value: number): string {
   return unit === 'cpu' ? cpuText(value) : memoryText(value)
 }
 
 function cpuText(milli: number): string {
-  // A sum of exact thousandths may be a hair above one.
+  // The epsilon keeps floating-point error in a sum from rounding up.
   if (milli < 1000) return milli === 0 ? '0' : `${Math.ceil(milli - 1e-6)}m`
   return threeDigits(milli / 1000)
 }
@@ -29,14 +29,14 @@ function threeDigits(value: number): string {
   return String(Number(value.toFixed(digits)))
 }
 
-/** The same with the unit in words where it has none of its own: `1.25 cores`. */
+/** Like `formatUsage`, but adds a unit to whole cores: `1.25 cores`. */
 export function amountWords(unit: Unit, value: number): string {
   const text = amountText(unit, value)
   if (unit === 'memory' || text.endsWith('m')) return text
   return `${text} ${text === '1' ? 'core' : 'cores'}`
 }
 
-/** How much of something, in whole percent. */
+/** Formats a ratio as a whole percentage. */
 export function shareText(value: number, of: number): string {
   if (of <= 0) return ''
   const percent = (value / of) * 100

@@ -1,11 +1,11 @@
-/** Tokens for lines that are told apart, in the order in which they are taken. */
+/** Color tokens for chart lines, in assignment order. */
 const lineTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(number => `--context-${number}`)
 
 export function lineToken(index: number): string {
   return lineTokens[index % lineTokens.length] ?? '--accent'
 }
 
-/** The colour of a token as it is at an element now: a canvas knows no custom properties. */
+/** Resolves a token to its computed color, because a canvas cannot use CSS custom properties. */
 export function colourOf(element: HTMLElement, token: string): string {
   const probe = document.createElement('span')
   probe.style.color = `var(${token})`
@@ -15,7 +15,7 @@ export function colourOf(element: HTMLElement, token: string): string {
   return color
 }
 
-/** Calls when the theme changes, by the user's choice or the system's. The answer ends it. */
+/** Subscribes to app and system theme changes. Returns a function that unsubscribes. */
 export function onThemeChange(changed: () => void): () => void {
   const system = matchMedia('(prefers-color-scheme: dark)')
   const observer = new MutationObserver(changed)

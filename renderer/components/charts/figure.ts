@@ -1,28 +1,28 @@
 import type { Figure } from '#shared/ipc/index.ts'
 import { amountText, amountWords, shareText, type Unit } from './amounts.ts'
 
-/** How full something is: near what ends a process, or what it may not go beyond. */
+/** How close usage is to its limit. */
 export type Level = 'plain' | 'warning' | 'bad'
 
-/** A figure in the terms of what is drawn. */
+/** The values needed to render a usage bar. */
 export interface DrawnFigure {
   readonly text: string
-  /** Of the bar, 0 to 1; null where there is nothing to hold the use against. */
+  /** The filled fraction, from 0 to 1. Null without metrics, or without a limit or request. */
   readonly share: number | null
-  /** Where on the bar the request is; null where the bar ends with it. */
+  /** The request's position on the bar. Null unless both a request and a limit are set. */
   readonly mark: number | null
   readonly level: Level
-  /** All of it in a sentence. */
+  /** A full description for tooltips and screen readers. */
   readonly words: string
 }
 
 const nearlyFull = 0.95
 const ratherFull = 0.8
 
-/** What the limit of a figure is called. */
+/** The label of the upper bound. */
 export type BoundWord = 'limit' | 'allocatable' | 'quota'
 
-/** Holds use against the limit, or the request where there is none. */
+/** Compares usage with the limit, or with the request if there is no limit. */
 export function drawnFigure(unit: Unit, figure: Figure, bound: BoundWord = 'limit'): DrawnFigure {
   const { used, requests, limits } = figure
   const most = limits ?? requests
@@ -51,11 +51,13 @@ function wordsOf(unit: Unit, { used, requests, limits }: Figure, bound: BoundWor
   return parts.filter(part => part !== null).join(', ')
 }
 
-/** Pixels of a sparkline. */
+/** The sparkline's size in pixels. */
 export const sparkWidth = 44
 export const sparkHeight = 14
 
-/** The way of a line through a history, the latest at the right; gaps stay gaps. Empty for less than two points. */
+/**
+ * Returns an SVG path for a sparkline, with gaps for null values. Empty if there are fewer than two points.
+ */
 export function sparkPath(history: readonly (number | null)[]): string {
   const most = history.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
   if (history.filter(value => value !== null).length < 2) return ''

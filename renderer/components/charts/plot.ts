@@ -3,13 +3,13 @@ import 'uplot/dist/uPlot.min.css'
 import { amountText, type Unit } from './amounts.ts'
 import { colourOf, lineToken } from './colours.ts'
 
-/** A line of values, null where there is none. */
+/** A data series. Null values are gaps. */
 export interface PlottedLine {
   readonly name: string
   readonly values: readonly (number | null)[]
 }
 
-/** A value that holds all the time, as a dashed line. */
+/** A constant value, drawn as a dashed line. */
 export interface PlottedBound {
   readonly name: string
   readonly value: number
@@ -31,18 +31,18 @@ export interface Plot {
 }
 
 export const plotHeight = 132
-/** A bound that is further off than this many times the most use would press the lines to the ground. */
+/** Bounds above this multiple of the peak usage are not drawn, because they would flatten the lines. */
 const farOff = 5
 
-/** Which bounds are drawn; the others are only named. */
+/** Returns the bounds to draw. The others appear only in the legend. */
 export function drawnBounds({ lines, bounds }: Plotted): readonly PlottedBound[] {
   const most = Math.max(0, ...lines.flatMap(({ values }) => values.map(value => value ?? 0)))
   return bounds.filter(({ value }) => most === 0 || value <= most * farOff)
 }
 
 /**
- * Draws lines over time onto a canvas inside of an element.
- * @param onPoint told the index of the moment that is pointed at; null: none is
+ * Creates a time series plot in the container.
+ * @param onHover called with the index of the hovered point, or null
  */
 export function makePlot(place: HTMLElement, first: Plotted, onPoint: (index: number | null) => void): Plot {
   const bounds = drawnBounds(first)

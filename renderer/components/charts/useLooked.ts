@@ -3,10 +3,10 @@ import { useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamName, ValueOf } from '#shared/ipc/index.ts'
 
-/** What was left stays current for this long in milliseconds: one often comes right back. */
+/** Keep updating for a while after the view is hidden, because users often return quickly. */
 const lingers = 30_000
 
-/** Whether somebody looks: the view is in front and the page in sight, or were a moment ago. */
+/** Returns true while the view is active and the page is visible, and for a grace period afterward. */
 export function useIsLooked(): boolean {
   const isActive = useIsViewActive()
   const [isInSight, setIsInSight] = useState(() => !document.hidden)
@@ -28,7 +28,7 @@ export function useIsLooked(): boolean {
   return isLooking || isLingering
 }
 
-/** Follows a stream that costs the cluster something, only while somebody looks. The last value stays. */
+/** Subscribes to an expensive stream only while the view is visible. Keeps the last value while hidden. */
 export function useLooked<S extends StreamName>(
   name: S,
   params: ParamsOf<Contract[S]> | null,

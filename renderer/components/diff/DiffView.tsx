@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
 import { useMemo, useState } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
@@ -15,7 +15,7 @@ export interface DiffViewProps {
   readonly rows: readonly DiffRow[]
   readonly beforeLabel: string
   readonly afterLabel: string
-  /** What it means that nothing differs. */
+  /** The text shown if there are no differences. */
   readonly sameDetail: string
 }
 
@@ -23,7 +23,7 @@ type Line =
   | { readonly type: 'row'; readonly row: DiffRow }
   | { readonly type: 'fold'; readonly segment: DiffSegment }
 
-/** Two versions as YAML side by side; what did not change folds away. */
+/** A side-by-side YAML diff with unchanged lines collapsed. */
 export function DiffView({ rows, beforeLabel, afterLabel, sameDetail }: DiffViewProps) {
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
   const lines = useMemo(() => linesOf(rows, opened), [rows, opened])

@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
 import { Button } from '#renderer/components/ui/index.ts'
 import type { DiffSegment } from '#shared/diff/index.ts'
@@ -9,11 +9,11 @@ import styles from './DiffView.module.css'
 export interface FoldProps {
   readonly segment: DiffSegment
   readonly onOpen: () => void
-  /** Columns of the table. */
+  /** The number of columns to span. */
   readonly span?: number
 }
 
-/** What did not change, folded away until it is asked for. */
+/** A button that expands a run of unchanged lines. */
 export function Fold({ segment, onOpen, span = 1 }: FoldProps) {
   return (
     <span role="cell" aria-colspan={span} className={styles.fold}>

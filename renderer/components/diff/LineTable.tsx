@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 // biome-ignore-all lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
 
 import { useVirtualizer } from '@tanstack/react-virtual'
@@ -9,18 +9,18 @@ import styles from './LineTable.module.css'
 export interface LineTableProps {
   readonly label: string
   readonly className?: string | undefined
-  /** Stands above the lines while they scroll. */
+  /** A sticky header. */
   readonly head?: ReactNode
   readonly count: number
-  /** Lines where changes begin, in their order: `n` and `p` go to the next and the one before. */
+  /** The first line of each change, in ascending order. `n` and `p` jump to the next and previous change. */
   readonly changes?: readonly number[]
-  /** The cells of a line. */
+  /** Renders the cells of a line. */
   readonly children: (index: number) => ReactNode
 }
 
 const none: readonly number[] = []
 
-/** Lines of text by the thousand: those in sight are drawn, and each is as high as its text. */
+/** A virtualized table of text lines with variable heights. */
 export function LineTable({ label, className = '', head, count, changes = none, children }: LineTableProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
@@ -77,7 +77,7 @@ export function LineTable({ label, className = '', head, count, changes = none, 
   )
 }
 
-/** Place of the change after, or before, the line that was reached last; round at the end. */
+/** Returns the index of the next or previous change, wrapping around at either end. */
 function nextChange(changes: readonly number[], reached: number | null, step: 1 | -1): number {
   if (reached === null) return step === 1 ? 0 : changes.length - 1
   const next =
@@ -86,7 +86,7 @@ function nextChange(changes: readonly number[], reached: number | null, step: 1 
   return step === 1 ? 0 : changes.length - 1
 }
 
-/** A line too long for its column goes on below where its value began, and not at the edge. */
+/** Returns a hanging indent, so that a wrapped line continues at its own indentation. */
 export function hanging(text: string): { readonly paddingLeft: string; readonly textIndent: string } {
   const indent = text.length - text.trimStart().length + 2
   return { paddingLeft: `${indent}ch`, textIndent: `-${indent}ch` }

@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
 import { useMemo, useState } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
@@ -22,7 +22,7 @@ type UnifiedLine = TextLine | { readonly kind: 'fold'; readonly segment: DiffSeg
 
 const signs = { same: '', removed: '−', added: '+' } as const
 
-/** Two versions as YAML in one column: what went above what came. */
+/** A single-column YAML diff with unchanged lines collapsed. */
 export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
   const lines = useMemo(() => unifiedLines(rows, opened), [rows, opened])
@@ -59,7 +59,7 @@ function unifiedLines(rows: readonly DiffRow[], opened: ReadonlySet<number>): re
   })
 }
 
-/** Within a run of changes all that goes stands before what comes. */
+/** Within each run of changes, removed lines come before added lines. */
 function textLines(rows: readonly DiffRow[]): readonly UnifiedLine[] {
   const lines: TextLine[] = []
   let added: TextLine[] = []

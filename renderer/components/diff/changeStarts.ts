@@ -1,4 +1,4 @@
-/** Where runs of lines that differ begin. */
+/** Returns the start index of each run of changed lines. */
 export function changeStarts(differs: readonly boolean[]): readonly number[] {
   return differs.flatMap((isChange, index) => (isChange && differs[index - 1] !== true ? [index] : []))
 }

@@ -14,7 +14,7 @@ const after = {
 const linesOf = (value: object): readonly string[] =>
   Object.keys(value).length === 0 ? [] : printYaml(value).trimEnd().split('\n')
 
-/** What `patch` makes of the lines; throws where it would refuse, so that places and counts are held to. */
+/** Applies a unified patch, asserting that each hunk's position and line counts are correct. */
 function patched(lines: readonly string[], patch: string): readonly string[] {
   const result: string[] = []
   let at = 0

@@ -16,8 +16,8 @@ function textOf(rows: readonly DiffRow[], side: 'before' | 'after'): string {
 }
 
 /**
- * What makes `after` of `before` as a JSON merge patch (RFC 7386): `kubectl patch --type=merge --patch-file` takes it.
- * Lists go whole; null removes.
+ * Creates a JSON merge patch (RFC 7386) for `kubectl patch --type=merge`. Lists are replaced, and null
+ * removes a field.
  */
 export function mergePatch(before: unknown, after: unknown): unknown {
   if (!isMapping(after)) return after

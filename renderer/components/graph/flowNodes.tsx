@@ -1,4 +1,4 @@
-/** The React Flow nodes of a scene. Each group draws its own edges, in one SVG element. */
+/** Builds the React Flow nodes for a graph. Each group draws its own edges in one SVG element. */
 import type { Node, NodeProps } from '@xyflow/react'
 import { memo, type ReactNode } from 'react'
 import { Icon, MeaningMark } from '#renderer/components/ui/index.ts'
@@ -45,7 +45,7 @@ type GroupNode = Node<
 >
 export type FlowNode = ItemNode | GroupNode
 
-/** Unchanged nodes are taken from `previous`, so that React Flow does not render them again. */
+/** Reuses unchanged nodes from `previous`, so that React Flow does not re-render them. */
 export function flowNodesOf(
   { groups, layout }: Scene,
   selection: { readonly id: string | null; readonly elementId: string },

@@ -20,9 +20,9 @@ export interface GraphNode {
   readonly caption: string
   readonly title: string
   readonly status: GraphStatus
-  /** A second mark for a state other than the node's own. The graph shows the short `label`. */
+  /** A secondary status, for a state other than the node's own. The graph shows the short `label`. */
   readonly below?: (GraphStatus & { readonly label: string }) | undefined
-  /** `dashed` is for things that are missing. `stacked` stands for several things and can be expanded. */
+  /** `dashed` marks a missing object. `stacked` represents several objects and can be expanded. */
   readonly shape?: 'dashed' | 'stacked' | undefined
   /** The fourth line of a node in a frame. */
   readonly summary?: string | undefined
@@ -71,7 +71,7 @@ export interface GraphProps {
   readonly onOpen: (id: string) => void
   /** Expand or collapse. */
   readonly onToggle: (id: string) => void
-  /** `at` is in window coordinates. */
+  /** `position` is in window coordinates. */
   readonly onMenu: (id: string, at: Point) => void
 }
 

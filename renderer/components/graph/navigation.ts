@@ -1,4 +1,4 @@
-/** Keyboard commands, and where the arrow keys go in the graph. */
+/** Keyboard navigation for the graph and the outline. */
 import type { KeyboardEvent } from 'react'
 import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'

@@ -5,7 +5,7 @@ import type { Scene } from './layout/useLayout.ts'
 
 /**
  * Starts each new layout at its top left corner, and keeps the visible part still during updates.
- * @param follow the box to keep in view, if any
+ * @param trackedBox the box to keep in view, if any
  */
 export function useViewport(scene: Scene | null, size: Size, follow: Box | undefined): void {
   const flow = useReactFlow()

@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold virtualized rows and columns
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus and names the active cell
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain virtualized rows and columns
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant
 import {
   type CSSProperties,
   type KeyboardEvent,

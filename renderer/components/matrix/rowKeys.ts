@@ -1,4 +1,4 @@
-/** Row that a key leads to from row `at` of `count`; null for other keys. */
+/** Returns the row index that a navigation key moves to, or null for other keys. */
 export function stepTo(key: string, at: number, count: number): number | null {
   if (count === 0) return null
   const last = count - 1

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** The context that somebody wants closed, and that is asked about where something runs in it. */
+/** The context with a pending close request. */
 const closing = create<{ readonly context: ContextId | null }>()(() => ({ context: null }))
 
-/** Closes a context: at once where nothing runs in it, else after a question. */
+/** Closes a context, asking for confirmation first if anything is running in it. */
 export function requestClose(context: ContextId): void {
   closing.setState({ context })
 }

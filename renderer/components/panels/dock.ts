@@ -3,15 +3,15 @@ import { type DockItem, dockKey, frontAfter, withItem, withTerminals } from './d
 
 export interface DockState {
   readonly items: readonly DockItem[]
-  /** `dockKey` of the tab in front; empty for none. */
+  /** The `dockKey` of the active tab, or empty if there is none. */
   readonly front: string
   readonly isOpen: boolean
   readonly isMaximised: boolean
   /** Pixels. */
   readonly height: number
-  /** Counts up whenever something asks for the focus in the dock. */
+  /** Incremented each time the dock should receive focus. */
   readonly calls: number
-  /** Keys of tabs in which something happened while they were out of sight. */
+  /** The keys of background tabs with unseen activity. */
   readonly news: ReadonlySet<string>
 }
 
@@ -25,7 +25,7 @@ const dock = create<DockState>()(() => ({
   news: new Set(),
 }))
 
-/** A part of the dock; another part's change does not draw again. */
+/** Subscribes to a slice of the dock state. */
 export function useDock<T>(part: (state: DockState) => T): T {
   return dock(part)
 }
@@ -38,7 +38,7 @@ export function followDock(listener: () => void): () => void {
   return dock.subscribe(listener)
 }
 
-/** Shows the dock with that item in front, and gives it the focus. */
+/** Opens the dock, activates the item's tab and focuses it. */
 export function openInDock(item: DockItem): void {
   dock.setState(({ items, calls }) => ({
     items: withItem(items, item),
@@ -48,7 +48,7 @@ export function openInDock(item: DockItem): void {
   }))
 }
 
-/** Takes a tab off the dock. What it showed is the affair of whoever closes it. */
+/** Removes a tab. The caller is responsible for closing its content. */
 export function closeInDock(key: string): void {
   dock.setState(({ items, front }) => ({
     items: items.filter(item => dockKey(item) !== key),
@@ -60,12 +60,12 @@ export function changeDock(change: Partial<Omit<DockState, 'items' | 'calls' | '
   dock.setState(change)
 }
 
-/** Gives the focus to what is in front in the dock. */
+/** Focuses the active tab. */
 export function focusDock(): void {
   dock.setState(({ calls }) => ({ isOpen: true, calls: calls + 1 }))
 }
 
-/** Marks a tab that is out of sight; one that is in sight needs no mark. */
+/** Marks a tab as unread unless it is visible. */
 export function noteNews(key: string): void {
   dock.setState(({ items, news, front, isOpen }) =>
     news.has(key) || (isOpen && front === key) || !items.some(item => dockKey(item) === key)
@@ -74,12 +74,11 @@ export function noteNews(key: string): void {
   )
 }
 
-/** What is in sight is no news any more. */
 export function clearNews(key: string): void {
   dock.setState(({ news }) => (news.has(key) ? { news: new Set([...news].filter(one => one !== key)) } : {}))
 }
 
-/** Keeps the tabs in step with the terminals that there are. */
+/** Adds and removes tabs to match the open terminals. */
 export function showTerminals(terminals: readonly string[]): void {
   dock.setState(({ items, front }) => {
     const next = withTerminals(items, terminals)
@@ -89,7 +88,7 @@ export function showTerminals(terminals: readonly string[]): void {
   })
 }
 
-/** Brings back what was kept of the last run. */
+/** Restores the dock state saved by the previous session. */
 export function restoreDock(kept: Pick<DockState, 'items' | 'isOpen' | 'height'>): void {
   dock.setState(({ items, front }) => {
     const all = items.reduce(withItem, kept.items)

@@ -2,7 +2,7 @@ import { logTargetKey } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** What a tab of the dock shows. */
+/** The content of a dock tab. */
 export type DockItem =
   | {
       readonly kind: 'logs'
@@ -10,14 +10,14 @@ export type DockItem =
       readonly target: LogTarget
       readonly title: string
     }
-  /** `terminal`: id of a terminal; the list of terminals says the rest. */
+  /** `terminal` is the terminal's ID. */
   | { readonly kind: 'terminal'; readonly terminal: string }
   | { readonly kind: 'forwards' }
   | { readonly kind: 'transfers' }
-  /** What was sent to clusters, and how it went. */
+  /** The writes sent to clusters, and their results. */
   | { readonly kind: 'runs' }
 
-/** Items of an equal key share a tab. */
+/** Items with the same key share a tab. */
 export function dockKey(item: DockItem): string {
   switch (item.kind) {
     case 'logs':
@@ -29,13 +29,13 @@ export function dockKey(item: DockItem): string {
   }
 }
 
-/** The items with one more, which takes the place of its like. */
+/** Appends an item, or replaces the existing item with the same key. */
 export function withItem(items: readonly DockItem[], item: DockItem): readonly DockItem[] {
   const place = items.findIndex(other => dockKey(other) === dockKey(item))
   return place < 0 ? [...items, item] : items.with(place, item)
 }
 
-/** The items with the terminals that there are, in the order in which they came; the same array when nothing changed. */
+/** Syncs the terminal items with the given IDs. Returns the same array if nothing changed. */
 export function withTerminals(items: readonly DockItem[], terminals: readonly string[]): readonly DockItem[] {
   const known = new Set(terminals)
   const kept = items.filter(item => item.kind !== 'terminal' || known.has(item.terminal))
@@ -46,7 +46,10 @@ export function withTerminals(items: readonly DockItem[], terminals: readonly st
   return kept.length === items.length && more.length === 0 ? items : [...kept, ...more]
 }
 
-/** Which tab is in front once one is closed: its right neighbour, or else its left. */
+/**
+ * Returns the active key after a tab closes. Closing the active tab activates its right neighbor, or else its
+ * left.
+ */
 export function frontAfter(items: readonly DockItem[], closed: string, front: string): string {
   const place = items.findIndex(item => dockKey(item) === closed)
   if (place < 0 || closed !== front) return front

@@ -2,18 +2,18 @@ import { create } from 'zustand'
 import type { Operation, OperationType } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
-/** An operation that a person chose for objects of one kind: its dialog leads to the plan. */
+/** A request to open the dialog for an operation on objects of one kind. */
 export interface OperationQuestion {
   readonly type: OperationType
   readonly context: ContextId
   readonly targets: readonly ObjectRef[]
-  /** What the dialog starts from; without it, from the first object. */
+  /** The initial form values. Defaults to values derived from the first target. */
   readonly initial?: Operation
 }
 
 const question = create<{ readonly asked: OperationQuestion | null }>()(() => ({ asked: null }))
 
-/** The operation that is asked about now; null for none. */
+/** The request for the open dialog, or null. */
 export function useOperationQuestion(): OperationQuestion | null {
   return question(state => state.asked)
 }

@@ -2,10 +2,13 @@ import { announce, announceError, copyText } from '#renderer/components/ui/index
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 
-/** The folder that something was saved in last, for as long as the page. */
+/** Remembered until the page is reloaded. */
 let lastFolder = '~/'
 
-/** What `SaveInFolder` needs. @param write saves into a folder and answers the path of the new file */
+/**
+ * Creates the props for `SaveInFolder`.
+ * @param write saves a file in the folder and returns its path
+ */
 export function savingInFolder(write: (folder: string) => Promise<{ readonly path: string }>) {
   return {
     folder: lastFolder,

@@ -1,6 +1,9 @@
 import type { ContextEntry } from '#shared/ipc/index.ts'
 
-/** Why no process of a container can be reached in a context; null where that is possible. */
+/**
+ * Returns why shells, file transfers and port forwards are unavailable in a context, or null if they are
+ * available.
+ */
 export function streamRefusal(
   entry: Pick<ContextEntry, 'label' | 'origin' | 'isProtected' | 'writeBlock'> | null,
 ): string | null {

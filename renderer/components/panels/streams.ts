@@ -3,19 +3,19 @@ import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
-/** Something that asks the user before it opens: the frame shows the dialog of its domain. */
+/** A request for the app shell to open one of the container dialogs. */
 export interface StreamQuestion {
   readonly about: 'shell' | 'attach' | 'debug' | 'forward' | 'files'
   readonly context: ContextId
-  /** A pod or a workload; for `debug` also a node, for `forward` also a Service. */
+  /** A Pod or workload. `debug` also accepts a Node, and `forward` a Service. */
   readonly objectRef: ObjectRef
-  /** Empty: the default one, or the user chooses. */
+  /** If empty, the default container is used or the user selects one. */
   readonly container: string
 }
 
 const question = create<{ readonly asked: StreamQuestion | null }>()(() => ({ asked: null }))
 
-/** What is asked now; null for nothing. */
+/** The request for the open dialog, or null. */
 export function useStreamQuestion(): StreamQuestion | null {
   return question(state => state.asked)
 }
@@ -29,17 +29,20 @@ export function openLogs(context: ContextId, target: LogTarget, title: string): 
   openInDock({ kind: 'logs', context, target, title })
 }
 
-/** A shell in a pod, or in a ready pod of a workload. Several containers are offered unless one is named. */
+/**
+ * Opens a shell in a Pod, or in a ready Pod of a workload. Prompts for the container if there are several and
+ * none is specified.
+ */
 export function openShell(context: ContextId, objectRef: ObjectRef, container = ''): void {
   ask('shell', context, objectRef, container)
 }
 
-/** The process of a container itself. */
+/** Attaches to a container's main process. */
 export function openAttach(context: ContextId, objectRef: ObjectRef, container = ''): void {
   ask('attach', context, objectRef, container)
 }
 
-/** A debug container in a pod, or a debug pod on a node: planned, shown and confirmed before it is written. */
+/** Opens the dialog that creates a debug container in a Pod or a debug Pod on a Node. */
 export function openDebug(context: ContextId, objectRef: ObjectRef): void {
   ask('debug', context, objectRef)
 }

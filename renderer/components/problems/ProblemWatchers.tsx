@@ -27,7 +27,7 @@ export function useForegroundProblems(context: ContextId, isEnabled: boolean): v
   }, [context, isEnabled])
 }
 
-/** Holds the one subscription of each open context, which Overview and the badges share. Renders nothing. */
+/** Owns one subscription per open context, shared by Overview and the badges. Renders nothing. */
 export function ProblemWatchers(): ReactNode {
   const foreground = viewers(state => state.contexts)
   return useSessions()?.map(({ context, phase }) => (

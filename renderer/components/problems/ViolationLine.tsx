@@ -10,7 +10,6 @@ import { counted } from '#shared/text/index.ts'
 import styles from './ViolationLine.module.css'
 
 interface EffectLook {
-  /** As a chip, e.g. `denied`. */
   readonly word: string
   readonly meaning: Meaning | undefined
 }

@@ -4,7 +4,7 @@ import { useFindings } from '#renderer/platform/live/index.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** By `WebhookEntry.id`. */
+/** Keyed by `WebhookEntry.id`. */
 export type WebhookStatuses = ReadonlyMap<string, WebhookHealth>
 
 export function useWebhookStatuses(context: ContextId): WebhookStatuses {

@@ -1,11 +1,11 @@
 import { Fragment } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
 
-/** A long name that breaks where its parts meet: behind dots, dashes and slashes, and between words in capitals. */
+/** Lets a long name wrap after dots, dashes and slashes, and at camelCase boundaries. */
 export function BreakableName({ name }: { readonly name: string }) {
   const parts = partsOfName(visibleText(name))
   return parts.map((part, at) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place
+    // biome-ignore lint/suspicious/noArrayIndexKey: name segments have no stable ID
     <Fragment key={at}>
       {at > 0 && <wbr />}
       {part}
@@ -13,7 +13,7 @@ export function BreakableName({ name }: { readonly name: string }) {
   ))
 }
 
-/** Names are short; of what is not, the rest stays in one piece. */
+/** Beyond this limit, the rest of the name is not split. */
 const mostParts = 60
 
 export function partsOfName(name: string): readonly string[] {

@@ -8,7 +8,7 @@ export interface FilterTextProps {
   readonly onChange: (text: string) => void
 }
 
-/** The text that a view is filtered by, at the beginning of its toolbar; Enter leads to the rows. */
+/** A toolbar filter input. Enter moves the focus to the rows. */
 export function FilterText(props: FilterTextProps) {
   return (
     <div className={viewStyles.filter}>

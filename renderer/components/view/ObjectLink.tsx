@@ -5,7 +5,7 @@ import styles from './ObjectLink.module.css'
 export interface ObjectLinkProps {
   readonly context: ContextId
   readonly target: ObjectRef
-  /** Left out: `namespace/name`. */
+  /** Defaults to `namespace/name`. */
   readonly children?: string
 }
 

@@ -3,7 +3,7 @@ import { EmptyState, useLater } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
 interface PendingProps {
-  /** What is being loaded, such as `policies`. */
+  /** The name of the data being loaded, such as `policies`. */
   readonly what: string
   readonly error: AppErrorBody | null
   readonly loadingTitle?: string

@@ -5,7 +5,7 @@ import { namesInWords } from '#shared/admission/model/words.ts'
 import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
 import type { ContextId, SourceNote } from '#shared/kube/index.ts'
 
-/** What holds for the whole view: lost connection, kinds that may not be read or are not served. */
+/** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
 export function SourceBanners({
   context,
   sources,
@@ -78,15 +78,15 @@ export function SourceBanners({
 
 export interface WholeStateProps {
   readonly sources: readonly SourceNote[]
-  /** What the view shows, in plural, e.g. `policies`. */
+  /** The plural name of the items, e.g. `policies`. */
   readonly plural: string
-  /** What it means that there are none. */
+  /** The text shown if the list is known to be empty. */
   readonly meaning: string
   /** Shown only when the list is known to be empty. */
   readonly actions?: ReactNode
 }
 
-/** What stands in place of an empty view: loading, denied, not served, or really none. */
+/** A view's empty state, which distinguishes loading, load errors, unserved kinds and an empty list. */
 export function WholeState({ sources, plural, meaning, actions }: WholeStateProps) {
   const needed = sources.filter(source => source.kind !== 'Namespace')
   if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />

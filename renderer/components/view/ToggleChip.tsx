@@ -8,7 +8,7 @@ export interface ToggleChipProps {
   readonly children: string
 }
 
-/** A chip that filters by what it says, and again does not. */
+/** A chip that toggles a filter. */
 export function ToggleChip({ meaning, isPressed, onPress, children }: ToggleChipProps) {
   return (
     <Button look="quiet" isPressed={isPressed} onPress={onPress}>

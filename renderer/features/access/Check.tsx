@@ -25,7 +25,7 @@ const differences: Readonly<Record<NearGrant['differs'], string>> = {
   group: 'Another API group',
 }
 
-/** The API server's answer takes precedence over RBAC. */
+/** The API server's access review takes precedence over the local RBAC result. */
 function verdictOf(
   { isAllowed, review }: RequestAnswer,
   isIncomplete: boolean,
@@ -59,7 +59,9 @@ function verdictOf(
     : { title: 'Forbidden by RBAC', meaning: 'bad', note }
 }
 
-/** Whether one subject can make one request. If not, the nearest grants and a role that would allow it. */
+/**
+ * Shows whether a subject can make a request and, if not, the nearest grants and a role that would allow it.
+ */
 export function Check({ context, answer, change, isIncomplete }: TabProps<RequestAnswer>): ReactNode {
   const { identity, request, isAllowed, grant, review, nearest, draft } = answer
   const { title, meaning, note } = verdictOf(answer, isIncomplete)

@@ -91,7 +91,7 @@ function stateOf(
   return first ? (second ? 'both' : 'first') : second ? 'second' : 'neither'
 }
 
-/** Such as `Neither subject can get pods.` */
+/** Formats a cell's description, such as `Neither subject can get pods.` */
 function cellText(state: State, label: string, isComparing: boolean, request: string): string {
   if (!isComparing || state === 'unknown') return `${label}: ${request}.`
   if (state === 'both') return `Both subjects can ${request}.`

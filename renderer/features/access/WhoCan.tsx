@@ -37,7 +37,7 @@ function someOf(values: readonly string[]): string {
   return unique.slice(0, 2).join(', ') + (unique.length > 2 ? ` +${unique.length - 2}` : '')
 }
 
-/** One row for each scope. */
+/** Returns one row per scope. */
 function rowsOf(subject: AllowedSubject): readonly LocalRow[] {
   const { kind, namespace, scopes } = subject
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`
@@ -184,7 +184,7 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
   )
 }
 
-/** Subject → binding → role → rule. */
+/** Builds the graph: subject → binding → role → rule. */
 function groupOf(subject: AllowedSubject): GraphGroup {
   const { kind, name, namespace, grants } = subject
   const node = (

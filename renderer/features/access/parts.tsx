@@ -11,7 +11,7 @@ export interface TabProps<Answer> {
   readonly place: AccessPlace
   readonly change: (changes: Partial<AccessPlace>) => void
   readonly answer: Answer
-  /** True if something that the answer depends on is unreadable, stale or malformed. */
+  /** True if any data that the result depends on is unreadable, stale or malformed. */
   readonly isIncomplete: boolean
 }
 
@@ -62,7 +62,7 @@ export function GrantLinks({
   )
 }
 
-/** The resources or URLs of a rule. */
+/** Formats a rule's resources or non-resource URLs. */
 export function ruleTargets({ apiGroups, resources, resourceNames, nonResourceURLs }: RoleRule): string {
   const isObvious =
     apiGroups.includes('*') || (!resources.includes('*') && apiGroups.every(group => group === ''))

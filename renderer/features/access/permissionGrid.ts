@@ -20,7 +20,7 @@ function needsClusterBinding(
   return scopeOf({ verb, group: target.group, resource, subresource }, info) === 'cluster'
 }
 
-/** The rows and verbs that any of the answers has. */
+/** Returns the union of the rows and verbs in all results. */
 export function permissionGrid(
   answers: readonly PermissionsAnswer[],
   resources: readonly ResourceInfo[],
@@ -28,7 +28,7 @@ export function permissionGrid(
   const served = new Map(resources.map(each => [resourceText(each), each]))
   const infoOf = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
     served.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
-  // On a Namespace, all verbs include `get`. On a ClusterRole, they include `bind`.
+  // The `*` verb includes `get` on a Namespace and `bind` on a ClusterRole.
   const isEffective = (target: Permission): boolean =>
     target.namespace === '' ||
     (target.verb === '*' && ['namespaces', 'clusterroles'].includes(target.resource)) ||

@@ -1,6 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
-/** What may not be read, as the server refuses it. */
+/** The request described by an API server Forbidden message. */
 interface Refused {
   readonly verb: string
   readonly resource: string
@@ -24,8 +24,8 @@ function refusedOf({ message }: AppErrorBody): Refused | null {
 }
 
 /**
- * What could not be read, in lines: verb, resource and scope of what is forbidden, that of one group and
- * scope in one line; for all else the message.
+ * Formats load errors as lines. Forbidden errors with the same verb, group and scope share a line. Other
+ * errors use their message.
  */
 export function gapLines(gaps: readonly AppErrorBody[]): readonly string[] {
   const lines = new Map<string, { readonly begin: string; readonly end: string; readonly names: string[] }>()
@@ -52,7 +52,7 @@ function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }
 
-/** Whether a gap is about one of the resources, named in the plural as the API has them. */
+/** Returns whether an error mentions one of the given plural resource names. */
 export function isGapOf({ resource = '', message }: AppErrorBody, resources: readonly string[]): boolean {
   const words = new Set(`${resource} ${message}`.split(/[^a-z]+/))
   return resources.some(name => words.has(name))

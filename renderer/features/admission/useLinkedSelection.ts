@@ -7,10 +7,9 @@ interface Selection<Filter> {
 }
 
 /**
- * A view's filter and selected row. While the address selects a row, that row is shown without a filter.
- * The user's next change removes the selection from the address, so that the same link works again.
- *
- * @param linked the row that the address selects: null if it does not exist, undefined if none is selected
+ * Tracks a view's filter and selected row. While the URL selects a row, that row is shown without a filter.
+ * The user's next change removes the selection from the URL, so that the same link works again.
+ * @param linked the row that the URL selects: null if it does not exist, undefined if none is selected
  */
 export function useLinkedSelection<Filter>(
   linked: string | null | undefined,

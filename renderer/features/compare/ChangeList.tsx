@@ -1,12 +1,12 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain rows positioned with transforms
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table are not focusable
 
 import { LineTable } from '#renderer/components/diff/LineTable.tsx'
 import styles from './Compare.module.css'
 
 const columns = ['Path', 'Before', 'After', 'Managed by']
 
-/** The rows of `changeRows`; long paths wrap, because their ends tell them apart. */
+/** Renders the result of `changeRows`. Long paths wrap, because they often differ only at the end. */
 export function ChangeList({ rows }: { readonly rows: readonly (readonly string[])[] }) {
   const head = (
     <div role="row" className={styles.changeHead}>

@@ -15,15 +15,15 @@ import { save } from './OverlookedBar.tsx'
 import { setPaths, useOverlooked, useRules } from './overlooked.ts'
 
 export interface ComparisonProps {
-  /** Context whose schema pairs the lists. */
+  /** The context whose schema is used to match list items. */
   readonly context: ContextId
-  /** Name of the kind in the rules; empty for none. */
+  /** The kind's key in the ignore rules, or empty if there is none. */
   readonly kind: string
   readonly before: KubeObject
   readonly after: KubeObject
   readonly beforeLabel: string
   readonly afterLabel: string
-  /** Stands at the end of its toolbar. */
+  /** Rendered at the end of the toolbar. */
   readonly children?: ReactNode
 }
 
@@ -32,10 +32,10 @@ const forms = [
   { id: 'unified', label: 'Unified' },
   { id: 'paths', label: 'By path' },
 ]
-/** The form that was chosen last holds for the next comparison too. */
+/** The selected layout is shared across comparisons. */
 const useForm = create(() => ({ form: 'sides' }))
 
-/** Two objects side by side, in one column, or as the list of their differences. */
+/** Compares two objects side by side, as a unified diff or as a list of changed paths. */
 export function Comparison({
   context,
   kind,
@@ -107,13 +107,12 @@ export function Comparison({
   )
 }
 
-/** Fields that a menu offers. */
 const mostFields = 100
 
 function useDifference(context: ContextId, before: KubeObject, after: KubeObject, overlooked: Overlooked) {
   const { apiVersion, kind } = after
   const { group, version } = parseApiVersion(apiVersion)
-  // Without a schema lists pair by the names of their items.
+  // Without a schema, list items are matched by name.
   const schema = useCall('resources.schema', { context, group, version, kind }).value
   return useMemo(() => {
     const shape = schema === null ? undefined : shapeOfSchema(schema)

@@ -10,7 +10,7 @@ const formats = [
 ] as const
 type Format = (typeof formats)[number]['id']
 
-/** The comparison as a file or on the clipboard. */
+/** A menu that saves the comparison to a file or copies it to the clipboard. */
 export function DriftSave({ id }: { readonly id: string }) {
   const [saving, setSaving] = useState<Format | null>(null)
   const copy = async () => {

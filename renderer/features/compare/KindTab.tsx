@@ -21,7 +21,7 @@ import { RowsAndDetail } from './RowsAndDetail.tsx'
 import { ContextChoice, KindChoice, resourceId } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 
-/** All objects of a kind in this context and another one: read once, and again when asked. */
+/** Compares all objects of a kind between two contexts. The result updates only on Refresh. */
 export function KindTab({ context, place, onChange }: CompareTabProps) {
   const resource = resourceOf(place.kind)
   const [round, setRound] = useState(0)

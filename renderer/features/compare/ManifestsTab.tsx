@@ -22,7 +22,7 @@ import { useRules } from './overlooked.ts'
 import { RowsAndDetail } from './RowsAndDetail.tsx'
 import type { CompareTabProps } from './tab.ts'
 
-/** A folder of manifests against the cluster: what applying it would change, as the server's dry run says. */
+/** Uses a server-side dry run to show what applying a folder of manifests would change. */
 export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
   const [typed, setTyped] = useState(place.path)
   const [round, setRound] = useState(0)

@@ -8,7 +8,7 @@ import { SideChoice } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 import { type Side, useSide } from './useSide.ts'
 
-/** Any two of: objects of open contexts, their revisions, texts. */
+/** Compares two objects. Each can be a live object, a revision or pasted YAML. */
 export function ObjectsTab({ context, place, onChange }: CompareTabProps) {
   const before = useSide(context, place.before, 'before')
   const after = useSide(context, place.after, 'after')

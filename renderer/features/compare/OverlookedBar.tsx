@@ -5,7 +5,7 @@ import { ownValue } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
 import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
 
-/** Switches for what is overlooked, and the paths that a person chose. */
+/** Controls which fields a comparison ignores. */
 export function OverlookedBar({ kind }: { readonly kind: string }) {
   const { serverFields, defaults, paths } = useOverlooked(kind)
   const [isOpen, setIsOpen] = useState(false)

@@ -14,7 +14,7 @@ export interface RowComparisonProps {
   readonly state: KindDifference['state']
 }
 
-/** One object in two contexts, live. */
+/** A live comparison of one object in two contexts. */
 export function RowComparison({ before, after, objectRef, state }: RowComparisonProps) {
   const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
   const left = useStream('objects.watch', state === 'onlyAfter' ? null : { context: before, ref: objectRef })

@@ -10,11 +10,11 @@ export interface RowsAndDetailProps {
   readonly columns: readonly Column[]
   readonly rows: readonly LocalRow[]
   readonly filter: string
-  /** What stands below for a row; null: none is chosen. */
+  /** Renders the detail pane. `key` is null if no row is selected. */
   readonly detail: (key: string | null) => ReactNode
 }
 
-/** What differs as a table, and both sides of the chosen row below it. */
+/** A table of differences, with the selected row's comparison below it. */
 export function RowsAndDetail(props: RowsAndDetailProps) {
   const { label, context, columns, rows, filter, detail } = props
   const [chosen, setChosen] = useState<string | null>(null)

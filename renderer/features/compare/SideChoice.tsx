@@ -10,10 +10,10 @@ import type { Side } from './useSide.ts'
 
 export interface SideChoiceProps {
   readonly label: string
-  /** Of the view. */
+  /** The view's context. */
   readonly context: ContextId
   readonly side: Side
-  /** The other side: its kind and name are taken over where this one has none yet. */
+  /** The other side, which provides the default kind and name. */
   readonly other: ComparedObject
   readonly onChange: (side: ComparedObject) => void
 }
@@ -23,11 +23,11 @@ const sources = [
   { id: 'text', label: 'YAML or file' },
 ] as const
 
-/** What one side is: an object of an open context with its revisions, or a text. */
+/** Selects one side of a comparison: a live object, one of its revisions, or YAML text. */
 export function SideChoice(props: SideChoiceProps) {
   const { label, side } = props
   const change = (next: ComparedObject) => {
-    // A revision is of one object.
+    // Reset the revision, because it belongs to the previous object.
     side.choose('')
     props.onChange(next)
   }
@@ -72,7 +72,7 @@ function ObjectChoice({ context, side, other, onChange }: SideChoiceProps) {
   const inContext = side.context === context ? '' : side.context
   const choose = (to: ContextId) => {
     const next = to === context ? '' : to
-    // The same object in another context is what is meant most often.
+    // Keep the object selected, because users usually compare the same object across contexts.
     onChange({ context: next, ref: side.ref ?? other.ref })
   }
   return (
@@ -99,7 +99,7 @@ interface ContextChoiceProps {
   readonly onChange: (context: ContextId) => void
 }
 
-/** The open contexts; others would have to be opened, which nobody asked for. */
+/** Lists only open contexts, so that selecting one never starts a new connection. */
 export function ContextChoice({ label = 'Context', value, onChange }: ContextChoiceProps) {
   const entries = useContextList()?.contexts ?? []
   const open = new Set(
@@ -166,7 +166,7 @@ interface NameChoiceProps {
   readonly onChange: (namespace: string, name: string) => void
 }
 
-/** Names offered at once; typing narrows them. */
+/** The number of names listed at a time. Typing filters the list. */
 const mostNames = 100
 
 function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
@@ -203,7 +203,7 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
 
 const nameId = (namespace: string, name: string): string => `${namespace}|${name}`
 
-/** A file of the person's machine, read by the page. */
+/** Reads a local file in the renderer. */
 function FileButton({ onText }: { readonly onText: (text: string) => void }) {
   const choose = () => {
     const input = document.createElement('input')

@@ -1,7 +1,7 @@
 import type { Change } from '#shared/diff/index.ts'
 import { type FieldPath, formatPath, type KubeObject, readOwnedFields } from '#shared/kube/index.ts'
 
-/** A row for each change: its path, both values, and who manages the field on either side. */
+/** Returns one row per change, with its path, both values and the field managers on either side. */
 export function changeRows(
   changes: readonly Change[],
   sides: readonly KubeObject[],
@@ -19,7 +19,7 @@ export function changeRows(
   })
 }
 
-/** Characters of a value; the YAML has all of it. */
+/** Longer values are truncated. The YAML diff shows them in full. */
 const longest = 80
 
 function textOf(value: unknown): string {
@@ -27,7 +27,7 @@ function textOf(value: unknown): string {
   return text.length > longest ? `${text.slice(0, longest)}…` : text
 }
 
-/** Who has these paths owns something of all that is above them, and all inside those that end in a whole. */
+/** Matches the managed paths, their ancestors, and the descendants of managed leaf paths. */
 function owning(paths: readonly FieldPath[]): (path: FieldPath) => boolean {
   const above = (path: FieldPath) => path.map((_, length) => formatPath(path.slice(0, length)))
   const [own, outer] = [new Set(paths.map(formatPath)), new Set(paths.flatMap(above))]

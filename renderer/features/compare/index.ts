@@ -1,5 +1,5 @@
 /**
- * Two objects, revisions or texts side by side; all objects of a kind in two contexts; a folder of
- * manifests against a cluster. What comparisons overlook is kept in the settings.
+ * The Compare view: two objects, all objects of a kind in two contexts, or a folder of manifests against a
+ * cluster. The ignore rules are stored in the settings.
  */
 export { CompareView } from './CompareView.tsx'

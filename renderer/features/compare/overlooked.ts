@@ -3,10 +3,9 @@ import { changeSettings, currentSettings, useSettings } from '#renderer/platform
 import { type Overlooked, overlookedIn } from '#shared/diff/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 
-/** What is overlooked, as the settings keep it. */
 export const useRules = () => useSettings()?.compare ?? defaultSettings.compare
 
-/** What is overlooked in comparisons of a kind; empty: what holds for all kinds. */
+/** Returns the ignore options for a kind. An empty kind returns those that apply to all kinds. */
 export function useOverlooked(kind: string): Overlooked {
   const rules = useRules()
   return useMemo(() => overlookedIn(rules, kind), [rules, kind])

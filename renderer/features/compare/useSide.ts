@@ -7,30 +7,29 @@ import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 
-/** One side with what it takes to change it. */
+/** The state of one side of a comparison, with its setters. */
 export interface Side {
   readonly context: ContextId
   readonly ref: ObjectRef | null
-  /** Null: an object of a cluster. */
+  /** Null if the side is a cluster object. */
   readonly text: string | null
   readonly setText: (text: string | null) => void
-  /** Revisions of an object, or objects of a text; the first has the empty id. */
+  /** The object's revisions, or the objects in the text. The first has an empty ID. */
   readonly choices: readonly { readonly id: string; readonly label: string }[]
   readonly chosen: string
   readonly choose: (id: string) => void
   readonly object: KubeObject | null
   readonly label: string
-  /** Why there is no object. */
+  /** An error message if the object could not be loaded. */
   readonly problem: string
-  /** Nothing was chosen or written yet. */
+  /** True if nothing has been selected or entered yet. */
   readonly isMissing: boolean
   swapWith(other: Side): void
 }
 
-/** Texts are kept for as long as the page, and go into no address: they may hold anything. */
+/** Pasted text may be sensitive, so it is kept in memory and never put in the URL. */
 const texts = new Map<string, string>()
 
-/** @param name tells the sides of one view apart */
 export function useSide(view: ContextId, compared: ComparedObject, name: 'before' | 'after'): Side {
   const { ref } = compared
   const context = compared.context || view
@@ -76,7 +75,7 @@ export function useSide(view: ContextId, compared: ComparedObject, name: 'before
   }
 }
 
-/** Why a watched object is not to be had; empty where it is, or may still come. */
+/** Returns the error message for a watched object, or an empty string if it is loaded or loading. */
 export function problemOf({
   value,
   error,
@@ -88,7 +87,7 @@ export function problemOf({
   return error?.message ?? (value?.status.phase === 'deleted' ? 'The object was deleted.' : '')
 }
 
-/** The objects of a text, and the chosen one as it is compared. */
+/** Parses the text and returns the selected object, masked if it is a Secret. */
 function useWritten(text: string, chosen: string) {
   const { objects, problem } = useMemo(() => objectsOf(text), [text])
   const object = objects[Number(chosen)] ?? objects[0] ?? null

@@ -47,7 +47,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
   )
 }
 
-/** Keeps pasted kubeconfig text as a file of Gatehouse's own. */
+/** Saves a pasted kubeconfig to a file managed by Gatehouse. */
 export function PasteDialog({ onClose }: DialogProps) {
   const id = useId()
   const [text, setText] = useState('')

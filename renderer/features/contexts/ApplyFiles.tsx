@@ -6,7 +6,7 @@ export interface ApplyFilesProps {
   readonly onApply: (context: string) => void
 }
 
-/** Takes files as manifests to apply: to one of the contexts that are open, none of them a dump. */
+/** A button that applies files as manifests to an open context. Snapshots are excluded. */
 export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
   const contexts = useOpenContexts()
   const [first, ...others] = contexts

@@ -13,7 +13,7 @@ export interface ConnectionViewProps {
   readonly session: SessionState | null
 }
 
-/** What stands in place of a context's views while it is not connected. */
+/** Shown instead of a context's views while it is not connected. */
 export function ConnectionView({ entry, session }: ConnectionViewProps) {
   const opening = useOpenContext()
   const snapshot = useSnapshot(entry.id)
@@ -80,7 +80,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
 }
 
 function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly session: SessionState }) {
-  // A connection is made in less than this most of the time, and then nothing flashes. Milliseconds.
+  // Most connections finish within 200 ms, so wait that long to avoid flicker.
   const isPatient = useLater(200)
   if (!isPatient) return null
   return (
@@ -100,7 +100,7 @@ function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly
   )
 }
 
-/** Lines above the views of a context: how it is connected, what became of its entry, what a dump lacks. */
+/** Banners for a context's connection state, kubeconfig changes and missing snapshot data. */
 export function ConnectionBanner(props: ConnectionViewProps) {
   const snapshot = useSnapshot(props.entry.id)
   return (
@@ -136,12 +136,12 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
   )
 }
 
-/** Servers end their messages with a full stop or without. */
+/** Server messages do not always end with punctuation. */
 function ended(message: string): string {
   return message === '' || /[.!?]$/.test(message) ? message : `${message}.`
 }
 
-/** A server that is reachable and ails: its views go on, and are told to be slow or old. */
+/** Shown when the API server is reachable but is throttling requests or returning errors. */
 function TroubleBanner({
   entry,
   trouble,

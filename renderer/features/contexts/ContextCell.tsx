@@ -12,7 +12,6 @@ export interface ContextCellProps {
   readonly column: ShownColumn
 }
 
-/** One cell of the list of contexts. */
 export function ContextCell({ entry, row, column }: ContextCellProps) {
   if (column.type === 'name') return <NameCell entry={entry} />
   const cell = column.type === 'cell' ? row.cells[column.index] : null

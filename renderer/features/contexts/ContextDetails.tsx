@@ -27,7 +27,7 @@ export interface ContextDetailsProps {
   readonly onConfigure: (entry: ContextEntry) => void
 }
 
-/** All that is known of one context without contacting it, and what can be chosen for it. */
+/** Shows a context's details and settings without connecting to it. */
 export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextDetailsProps) {
   if (entry === undefined) {
     return (
@@ -142,7 +142,7 @@ function DumpFacts({ entry, isOpen }: { readonly entry: ContextEntry; readonly i
   )
 }
 
-/** A value in the monospace face with a button that copies it. */
+/** A monospace value with a copy button. */
 function Copied({ text, what }: { readonly text: string; readonly what: string }): ReactNode {
   return (
     <span className={styles.copied}>

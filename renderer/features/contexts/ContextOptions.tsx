@@ -9,7 +9,7 @@ import { chooseAlias, chooseColour, chooseNamespaces, forgetConsent, protect } f
 
 const colours = Array.from({ length: 12 }, (_, index) => index)
 
-/** What can be chosen for one context. Takes effect at once. */
+/** The settings of one context. Changes take effect immediately. */
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
@@ -62,7 +62,7 @@ function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly a
 
 interface ColourChoiceProps {
   readonly entry: ContextEntry
-  /** Null while the colour is derived from the name. */
+  /** Null if the color is derived from the name. */
   readonly chosen: number | null
 }
 
@@ -102,7 +102,7 @@ function ColourChoice({ entry, chosen }: ColourChoiceProps) {
 
 interface ProtectionProps {
   readonly entry: ContextEntry
-  /** The pattern of the settings that protects it. */
+  /** The pattern in the settings that makes this context read-only, if any. */
   readonly pattern: string | undefined
 }
 

@@ -26,11 +26,11 @@ interface MenuPlace {
 }
 
 interface ContextTableProps extends PartProps {
-  /** A row became the active one, or none is any more. */
+  /** Called when a row is selected or the selection is cleared. */
   readonly onRow: (isThere: boolean) => void
 }
 
-/** The rows of all contexts that match, the details of the one in front, and what is asked of one. */
+/** The filtered table of contexts, with a details pane and a context menu. */
 export function ContextTable({
   list,
   filter,
@@ -125,7 +125,7 @@ export function ContextTable({
   )
 }
 
-/** The rows, and the entry behind each of them. */
+/** Returns the table rows and the context entries by ID. */
 function useRows(list: ContextList, filter: string, sort: Sort) {
   const sessions = useSessions()
   const all = useMemo(() => withOpenOnes(list.contexts, sessions ?? []), [list, sessions])

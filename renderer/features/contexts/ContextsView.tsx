@@ -11,17 +11,17 @@ import { FileProblems } from './FileProblems.tsx'
 import { OpenDialog, useOpenContext } from './opening.tsx'
 import type { PartProps } from './parts.ts'
 
-/** Narrower than this there is no room beside the table, in pixels of the window. */
+/** The minimum window width, in pixels, for showing the details beside the table. */
 const roomForDetails = 1180
 
-/** The start page: every context of every file. Nothing is contacted until one is opened. */
+/** The start page, which lists all contexts. No cluster is contacted until its context is opened. */
 export function ContextsView() {
   const list = useContextList()
   const [filter, setFilter] = useState('')
   const [wish, setWish] = useState<boolean | null>(null)
   const { hasRow, onRow } = useSettledRow()
   const isRoomy = useIsWider(roomForDetails)
-  // Unless asked for, details come with a row to tell of: empty they would only take room.
+  // Unless the user has toggled the details pane, show it only when a row is selected.
   const hasDetails = wish ?? (hasRow && isRoomy)
   const opening = useOpenContext()
   if (list === null) return null
@@ -52,10 +52,12 @@ export function ContextsView() {
   )
 }
 
-/** A second click within this time is one with the first, in milliseconds. */
 const doubleClick = 500
 
-/** Whether a row is chosen, told late enough that details which come with it take no second click from it. */
+/**
+ * Reports a selection only after the double-click interval, so that the details pane does not intercept the
+ * second click.
+ */
 function useSettledRow() {
   const [hasRow, setHasRow] = useState(false)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)

@@ -2,7 +2,7 @@ import { AddPathDialog, PasteDialog } from './AddDialogs.tsx'
 import { DumpDialog } from './DumpDialog.tsx'
 import { closeDoor, useDoor } from './doors.ts'
 
-/** The dialog of the door that is open. Stands once, in the frame. */
+/** Renders the open dialog for adding a context. Mounted once, in the app shell. */
 export function Doors() {
   const { door, paths } = useDoor()
   switch (door) {

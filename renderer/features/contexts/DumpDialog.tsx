@@ -14,7 +14,7 @@ export interface DumpDialogProps {
   readonly onClose: () => void
 }
 
-/** Names the files, folders and archives that are opened together as one context. */
+/** Collects the files, folders and archives to open as one snapshot context. */
 export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
   const [paths, setPaths] = useState(first)
   const [typed, setTyped] = useState('')
@@ -39,7 +39,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
     setIsBusy(false)
   }
   const open = () => go(openDump)
-  // Enter in the empty field goes on with what was named already.
+  // Pressing Enter in the empty field opens the paths added so far.
   const submit = () => (typed.trim() === '' ? void open() : add())
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
@@ -64,7 +64,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
         onPress: () => void open(),
       }}
     >
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: only handles the keyboard shortcut for the Open button */}
       <div className={styles.form} onKeyDown={onKeyDown}>
         <p className={styles.note}>
           Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
@@ -123,12 +123,15 @@ function withPath(paths: readonly string[], typed: string): readonly string[] {
   return path === '' || paths.includes(path) ? paths : [...paths, path]
 }
 
-/** Lists the paths as a context, goes there and has it read. @throws AppError for a path that is not there */
+/**
+ * Adds the paths as a snapshot context, navigates to it and starts loading.
+ * @throws AppError if a path does not exist
+ */
 export async function openDump(paths: readonly string[]): Promise<void> {
   const { context } = await engine.call('snapshots.add', { paths: [...paths] })
   await whenListed(context)
   navigate(addressOf.context(context))
-  // How the reading goes is told by its context; only what keeps it from starting is said here.
+  // The context's view shows loading progress and errors. Only report a failure to start.
   engine.call('contexts.open', { context }).catch((error: unknown) => {
     const body = errorBody(error)
     if (body.kind !== 'cancelled') announce(body.message)

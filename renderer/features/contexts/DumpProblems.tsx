@@ -6,10 +6,10 @@ import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import styles from './Dump.module.css'
 import { isOnlyTwice, matchingProblems, placeOf, problemSentence } from './dumpText.ts'
 
-/** Contexts whose line about problems was put away. */
+/** The contexts whose banner the user has dismissed. */
 const put = create<{ readonly away: ReadonlySet<ContextId> }>()(() => ({ away: new Set() }))
 
-/** Above the views of a dump: what of it could not be read. */
+/** Warns about read errors and duplicate objects in a snapshot. */
 export function DumpBanner({ snapshot }: { readonly snapshot: Snapshot }) {
   const isAway = put(state => state.away.has(snapshot.context))
   const sentence = problemSentence(snapshot)
@@ -36,7 +36,7 @@ export function DumpBanner({ snapshot }: { readonly snapshot: Snapshot }) {
   )
 }
 
-/** Opens the list of problems; nothing where there are none. */
+/** Opens the list of problems. Hidden if there are none. */
 export function DumpProblemsButton({ snapshot }: { readonly snapshot: Snapshot }) {
   const [isOpen, setIsOpen] = useState(false)
   if (snapshot.problems.length === 0) return null
@@ -88,7 +88,7 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must take focus */}
       <ul className={styles.problems} aria-label="Problems" tabIndex={0}>
         {shown.map((problem, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the list of a reading does not change, and lines may repeat
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list is static and can contain duplicates
           <li key={index} className={styles.problem}>
             <span className={styles.place}>{visibleText(placeOf(problem))}</span>
             <span>{visibleText(problem.message)}</span>

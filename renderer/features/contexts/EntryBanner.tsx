@@ -8,7 +8,7 @@ import type { ContextEntry, EntryChange, SessionState } from '#shared/ipc/index.
 import { entryChangeText } from './entryChangeText.ts'
 import { OpenDialog, useOpenContext } from './opening.tsx'
 
-/** Changes that were read and put away, by context and time. */
+/** The changes that the user has dismissed, keyed by context and time. */
 const put = create<{ readonly away: ReadonlySet<string> }>()(() => ({ away: new Set() }))
 
 export interface EntryBannerProps {
@@ -16,13 +16,13 @@ export interface EntryBannerProps {
   readonly session: SessionState | null
 }
 
-/** Above the views of a context whose kubeconfig entry is not what its connection was made with. */
+/** Shown when a context's kubeconfig entry has changed since it connected. */
 export function EntryBanner({ entry, session }: EntryBannerProps) {
   const change = session?.entryChange
   const key = `${entry.id} ${change?.since}`
   const isAway = put(state => state.away.has(key))
   if (change === undefined || isAway) return null
-  // While the login fails it is no good news that the connection uses the new credentials.
+  // Do not report the new credentials as a success until the connection is ready.
   if (change.type === 'taken' && session?.phase !== 'ready') return null
   const hide = (
     <Button look="quiet" onPress={() => put.setState(({ away }) => ({ away: new Set(away).add(key) }))}>
@@ -59,7 +59,7 @@ function ChangeActions({ entry, change }: { readonly entry: ContextEntry; readon
   }
 }
 
-/** Closes the context and opens it with the entry as it is now: nothing of the old one stays. */
+/** Closes the context and reopens it with the current kubeconfig entry. */
 function Reconnect({ entry }: { readonly entry: ContextEntry }) {
   const opening = useOpenContext()
   const reconnect = async () => {

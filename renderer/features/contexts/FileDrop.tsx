@@ -5,7 +5,7 @@ import { showDoor } from './doors.ts'
 import { droppedPaths } from './droppedPaths.ts'
 import styles from './FileDrop.module.css'
 
-/** Takes files that are dropped anywhere on it as a dump, where the host says where they lie. */
+/** A drop zone that opens dropped files as a snapshot, if their paths are available. */
 export function FileDrop({ children }: { readonly children: ReactNode }) {
   const [isOver, setIsOver] = useState(false)
   const onDragOver = (event: DragEvent) => {
@@ -25,7 +25,7 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
     else announce('The browser does not provide the paths of dropped files. Enter the path instead.')
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: dropping is a second way; the button is the first
+    // biome-ignore lint/a11y/noStaticElementInteractions: the Open snapshot button is the accessible alternative
     <div className={styles.place} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
       {children}
       {isOver && (

@@ -3,14 +3,14 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
 
-/** A line for each file that could not be read, with the reason. */
+/** Shows a banner for each kubeconfig file that could not be read. */
 export function FileProblems({ files }: { readonly files: readonly KubeconfigFile[] }) {
   const broken = files
-    // That nobody has made the default file yet is no problem.
+    // A missing default kubeconfig is not an error.
     .filter(({ problem, from }) => problem !== undefined && !(from === 'default' && problem.kind === 'gone'))
   if (broken.length === 0) return null
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a group that may scroll, no set of fields
+    // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <div className={styles.problems} role="group" aria-label="Unreadable files" tabIndex={0}>
       {broken.map(file => (

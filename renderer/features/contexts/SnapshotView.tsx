@@ -13,7 +13,7 @@ export interface SnapshotViewProps {
   readonly onOpen: () => void
 }
 
-/** A dump whose objects are not there: not opened yet, being read, or not readable. */
+/** Shown while a snapshot is closed, loading or has failed to load. */
 export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
   const { status } = snapshot
   switch (status.phase) {
@@ -71,7 +71,7 @@ interface ReadingProps {
 }
 
 function Reading({ entry, status }: ReadingProps) {
-  // A small dump is read in less than this, and then nothing flashes. Milliseconds.
+  // Small snapshots load within 200 ms, so wait that long to avoid flicker.
   const isPatient = useLater(200)
   if (!isPatient) return null
   const { files, objects, bytes, bytesTotal } = status

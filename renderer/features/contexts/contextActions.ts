@@ -11,11 +11,11 @@ export interface ContextActionSources {
   readonly entry: ContextEntry
   readonly session: SessionState | undefined
   readonly open: (entry: ContextEntry) => void
-  /** Shows the settings of the context: colour, protection, default namespaces. */
+  /** Opens the context's settings: color, read-only mode and default namespaces. */
   readonly configure: (entry: ContextEntry) => void
 }
 
-/** What can be done with one context, as a menu. */
+/** Returns the menu entries for a context. */
 export function contextActions(sources: ContextActionSources): readonly MenuEntry[] {
   const { entry, session, open, configure } = sources
   const settings = currentSettings()
@@ -32,7 +32,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
           {
             id: 'protect',
             label: entry.isProtected ? 'Allow writes' : 'Make read-only',
-            // Protected by a pattern: that is taken back in the settings, as it holds for others too.
+            // A pattern can match other contexts too, so it can only be changed in Settings.
             isDisabled: byName || entry.writeBlock !== undefined,
             run: () => protect(entry, !entry.isProtected),
           },
@@ -100,7 +100,7 @@ export function chooseAlias(context: ContextId, alias: string): void {
   save({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
 }
 
-/** @param colour null: derived from the name */
+/** @param color null derives the color from the context name */
 export function chooseColour(context: ContextId, colour: number | null): void {
   const { [context]: _before, ...others } = currentSettings()?.colours ?? {}
   save({ colours: colour === null ? others : { ...others, [context]: colour } })

@@ -2,12 +2,12 @@ import { create } from 'zustand'
 import { announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
-/** A way to more contexts: a kubeconfig by path, one that is pasted, a dump. */
+/** The dialogs that add a context: from a kubeconfig path, a pasted kubeconfig or a snapshot. */
 export type Door = 'path' | 'paste' | 'dump'
 
 interface OpenDoor {
   readonly door: Door | null
-  /** Paths that the dialog of dumps begins with. */
+  /** The initial paths for the snapshot dialog. */
   readonly paths: readonly string[]
 }
 
@@ -21,10 +21,7 @@ export function closeDoor(): void {
   openDoor.setState({ door: null, paths: [] })
 }
 
-/**
- * Shows the dialog of a door, from wherever one is. In the desktop host a dump is chosen in the
- * system's own dialog.
- */
+/** Opens a dialog. For a snapshot, the desktop app first shows the native file picker. */
 export function showDoor(door: Door, paths: readonly string[] = []): void {
   if (door === 'dump' && paths.length === 0) void chooseDump()
   else openDoor.setState({ door, paths })
@@ -39,7 +36,7 @@ async function chooseDump(): Promise<void> {
     }
     const title = 'Open snapshot or YAML'
     const paths = await engine.call('host.pickPaths', { title, what: 'filesOrFolders' })
-    // What was chosen is shown once more, where further paths can be added to it.
+    // Show the selection in the dialog, so that the user can add more paths.
     if (paths !== null && paths.length > 0) openDoor.setState({ door: 'dump', paths })
   } catch (error) {
     announceError(error)

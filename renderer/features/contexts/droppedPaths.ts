@@ -3,19 +3,19 @@ interface Dropped {
   getData(type: string): string
 }
 
-/** Absolute paths of what was dropped; none where the host does not tell them. */
+/** Returns the absolute paths of dropped files, omitting any that the host does not expose. */
 export function droppedPaths(dropped: Dropped, pathOf: (file: File) => string): readonly string[] {
   const uris = dropped.getData('text/uri-list').split(/\r?\n/).map(pathOfUri)
   return [...new Set([...[...dropped.files].map(pathOf), ...uris])].filter(path => path !== '')
 }
 
-/** Links to files come from programs that drag text, in any browser. */
+/** Some applications provide `file:` URIs when dragging, which works in any browser. */
 function pathOfUri(line: string): string {
   if (!line.startsWith('file:')) return ''
   try {
     const { pathname, host } = new URL(line)
     const path = decodeURIComponent(pathname)
-    // `file:///C:/dumps` names a drive, `file://server/share` another machine.
+    // `file:///C:/data` is a Windows drive path. `file://server/share` is remote, so it is ignored.
     if (/^\/[A-Za-z]:\//.test(path)) return path.slice(1)
     return host === '' || host === 'localhost' ? path : ''
   } catch {

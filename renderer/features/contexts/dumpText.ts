@@ -4,13 +4,13 @@ import { filterWords } from '#shared/text/index.ts'
 const one = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
 const whole = new Intl.NumberFormat()
 
-/** Bytes as people read them: `12.4 MB`, `830 kB`. Decimal, as the files of most systems are shown. */
+/** Formats a size in decimal units, as most file managers do: `12.4 MB`, `830 kB`. */
 export function megabytes(bytes: number): string {
   if (bytes < 1000) return `${whole.format(bytes)} bytes`
   return bytes < 1_000_000 ? `${one.format(bytes / 1000)} kB` : `${one.format(bytes / 1_000_000)} MB`
 }
 
-/** What to say of the problems of a dump in one sentence; null when there are none. */
+/** Summarizes a snapshot's problems in one sentence. Returns null if there are none. */
 export function problemSentence({ status, problems, problemCount }: Snapshot): string | null {
   if (problemCount === 0) return null
   const unread = problems.filter(({ isDuplicate }) => !isDuplicate)
@@ -19,7 +19,7 @@ export function problemSentence({ status, problems, problemCount }: Snapshot): s
       ? '1 object appears more than once with different content'
       : `${whole.format(problemCount)} objects appear more than once with different content`
   const files = new Set(unread.map(problem => problem.file)).size
-  // Problems beyond those at hand may lie in further files: then only their number is known.
+  // If the list is truncated, the number of affected files is unknown.
   if (problems.length < problemCount)
     return `${whole.format(problemCount)} problems occurred while loading the snapshot`
   const read = status.phase === 'ready' ? ` of ${whole.format(Math.max(files, status.files))}` : ''
@@ -27,17 +27,16 @@ export function problemSentence({ status, problems, problemCount }: Snapshot): s
   return `${whole.format(files)}${read} ${noun} could not be read completely`
 }
 
-/** True where all was read, and only some of it is there twice. */
 export function isOnlyTwice({ problems, problemCount }: Snapshot): boolean {
   return problems.length === problemCount && problems.every(({ isDuplicate }) => isDuplicate)
 }
 
-/** `dump.tar.gz » pods.yaml:12` */
+/** Formats a location such as `cluster.tar.gz » pods.yaml:12`. */
 export function placeOf({ file, line }: SnapshotProblem): string {
   return line === undefined ? file : `${file}:${line}`
 }
 
-/** Those of the problems in which all words occur. */
+/** Returns the problems that contain every filter term. */
 export function matchingProblems(
   problems: readonly SnapshotProblem[],
   filter: string,

@@ -3,7 +3,7 @@ import type { ContextEntry, EntryChange } from '#shared/ipc/index.ts'
 
 const list = new Intl.ListFormat('en', { type: 'conjunction' })
 
-/** What became of the entry of an open context, and what that means for its connection. */
+/** Describes a change to an open context's kubeconfig entry and its effect on the connection. */
 export function entryChangeText(
   entry: ContextEntry,
   change: EntryChange,

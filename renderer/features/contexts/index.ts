@@ -1,7 +1,4 @@
-/**
- * Contexts: the start page with all of them and the doors to more, what is shown while one is not
- * connected, and the lines above its views that say what holds for the whole of it.
- */
+/** The context list, the dialogs that add contexts, and the connection status views and banners. */
 export { ConnectionBanner, ConnectionView } from './ConnectionView.tsx'
 export { ContextOptionsDialog } from './ContextOptions.tsx'
 export { ContextsView } from './ContextsView.tsx'

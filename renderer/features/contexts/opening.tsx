@@ -8,7 +8,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import styles from './Contexts.module.css'
 
 export interface Opening {
-  /** Opens a context; where something must be said or asked first, a dialog does. */
+  /** Opens a context, or first shows a dialog if it is invalid or needs confirmation. */
   readonly open: (entry: ContextEntry) => void
   readonly asked: ContextEntry | null
   readonly consent: () => void
@@ -16,8 +16,8 @@ export interface Opening {
 }
 
 /**
- * Opening contexts with what may stand between: broken entries, and credentials of another file.
- * Whoever `stays` is not led to the context that was opened.
+ * Opens contexts, handling invalid entries and confirmation prompts. Navigates to the opened context unless
+ * `skipNavigation` is set.
  */
 export function useOpenContext({ stays = false }: { readonly stays?: boolean } = {}): Opening {
   const [asked, setAsked] = useState<ContextEntry | null>(null)
@@ -25,7 +25,7 @@ export function useOpenContext({ stays = false }: { readonly stays?: boolean } =
     try {
       if (hasConsent) await engine.call('contexts.consent', { context: entry.id })
       const opened = engine.call('contexts.open', { context: entry.id })
-      // Reading a dump takes its time, and its context shows how far it is.
+      // A snapshot can be slow to load, so navigate first to show its progress.
       if (entry.origin === 'snapshot' && !stays) navigate(addressOf.context(entry.id))
       await opened
       if (!stays) navigate(addressOf.context(entry.id))
@@ -62,7 +62,7 @@ interface ConsentProps {
   readonly onAgree: () => void
 }
 
-/** Asks once, in the words of main: credentials that leave their file, or a program that is run. */
+/** Asks for one-time consent to use credentials from another file or to run a credential plugin. */
 function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
   const mixes = entry.borrowed.length > 0
   return (

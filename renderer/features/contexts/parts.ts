@@ -1,7 +1,7 @@
 import type { ContextList } from '#shared/ipc/index.ts'
 import type { Opening } from './opening.tsx'
 
-/** What the head and the table of the start page share. */
+/** Props shared by the start page's header and table. */
 export interface PartProps {
   readonly list: ContextList
   readonly filter: string

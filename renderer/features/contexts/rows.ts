@@ -30,7 +30,7 @@ export const contextColumns: readonly ShownColumn[] = [
   ),
 ]
 
-/** How a user signs in, in words. */
+/** Returns the label of a context's authentication method. */
 export function signInText({ signIn }: ContextEntry): string {
   switch (signIn.type) {
     case 'clientCertificate':
@@ -50,7 +50,7 @@ export function signInText({ signIn }: ContextEntry): string {
   }
 }
 
-/** What a context is besides one of a kubeconfig; null for those. */
+/** Returns the origin label, or null for a kubeconfig context. */
 export function originText({ origin }: ContextEntry): string | null {
   switch (origin) {
     case 'kubeconfig':
@@ -62,7 +62,7 @@ export function originText({ origin }: ContextEntry): string | null {
   }
 }
 
-/** A path with the reader's eye on its end: `…/teams/shop/config`. */
+/** Truncates a path from the start: `…/teams/shop/config`. */
 export function shortPath(path: string, longest = 26): string {
   if (path.length <= longest) return path
   const parts = path.split(/(?<=[/\\])/)
@@ -99,7 +99,7 @@ export function statusOf(entry: ContextEntry, session: SessionState | undefined)
   }
 }
 
-/** The entries of all files, and those of open contexts that left theirs: their connections go on. */
+/** Adds the contexts that were removed from their kubeconfig but are still connected. */
 export function withOpenOnes(
   entries: readonly ContextEntry[],
   sessions: readonly SessionState[],
@@ -110,10 +110,7 @@ export function withOpenOnes(
   return [...entries, ...left.filter(({ id }) => entries.every(entry => entry.id !== id))]
 }
 
-/**
- * Entries as rows of a table, filtered by words that must all occur, and sorted. The sample
- * cluster stands behind every context that is somebody's own.
- */
+/** Returns the sorted table rows that contain every filter term. The sample cluster is always last. */
 export function contextRows(
   entries: readonly ContextEntry[],
   sessions: readonly SessionState[],
@@ -156,7 +153,7 @@ export function contextRows(
   }
 }
 
-/** What the filter looks at: what stands in the row, and the name of the cluster. */
+/** Returns the text that the filter searches: the row's cells, and the context and cluster names. */
 function searchedText(entry: ContextEntry, row: Row): string {
   const cells = row.cells.filter(cell => typeof cell === 'string')
   return [row.name, entry.name, entry.cluster, ...cells].join(' ').toLowerCase()
@@ -177,7 +174,7 @@ export function statusChips(
   ].filter(chip => chip !== null)
 }
 
-/** Where a context comes from, for the column of files. */
+/** Returns the text of the File column. */
 function sourceText({ origin, source }: ContextEntry): string {
   switch (origin) {
     case 'kubeconfig':

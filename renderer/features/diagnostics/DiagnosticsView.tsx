@@ -12,7 +12,7 @@ const tabs = [
   { id: 'support', title: 'Support bundle' },
 ] as const
 
-/** The log, the requests and the support bundle of Gatehouse itself. */
+/** Shows Gatehouse's own log, request timings and support bundle. */
 export function DiagnosticsView({ tab }: { readonly tab: string }) {
   const selected = tabs.find(({ id }) => id === tab)?.id ?? 'log'
   const isActive = useIsViewActive()

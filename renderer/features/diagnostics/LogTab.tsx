@@ -16,10 +16,10 @@ import styles from './Diagnostics.module.css'
 import { fitting, type KnownLog, type LogFilter, plainLine } from './logLines.ts'
 import { useLog } from './useLog.ts'
 
-/** More than these a person does not scroll through; filters reach the rest. */
+/** Older lines can be reached by filtering. */
 const mostShown = 600
 
-/** Our own log as it is written. */
+/** A live view of the application log. */
 export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
   const live = useLog(isOpen)
   const [held, setHeld] = useState<KnownLog | null>(null)
@@ -56,7 +56,7 @@ interface LogToolbarProps {
   readonly lines: readonly LogLine[]
   readonly filter: LogFilter
   readonly onFilter: (filter: LogFilter) => void
-  /** Lines that came since the view was paused; null while it is not. */
+  /** The number of lines received since pausing. Null if not paused. */
   readonly waiting: number | null
   readonly onHold: () => void
   readonly onCopy: () => void
@@ -108,13 +108,13 @@ interface LogListProps {
   readonly omitted: number
 }
 
-/** Follows its end as long as the reader is there. */
+/** Scrolls to new lines unless the user has scrolled up. */
 function LogList({ lines, isFollowing, omitted }: LogListProps) {
   const place = useRef<HTMLElement>(null)
   const isAtEnd = useRef(true)
   const nameOf = useContextLabels()
   const last = lines.at(-1)?.id
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new last line is what it waits for
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run when a line is appended
   useEffect(() => {
     const list = place.current
     if (list !== null && isFollowing && isAtEnd.current) list.scrollTop = list.scrollHeight
@@ -128,7 +128,7 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
       className={styles.log}
       ref={place}
       onScroll={onScroll}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
       tabIndex={0}
       aria-label="Log lines"
     >

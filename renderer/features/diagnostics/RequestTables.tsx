@@ -8,7 +8,7 @@ import { countText, millisText, outcomeOf } from './figures.ts'
 
 const operationsAtFirst = 12
 
-/** p50 and p95 of what is alike, the slowest first. */
+/** Shows latency percentiles by request type, slowest first. */
 export function Operations({ operations }: { readonly operations: readonly OperationSummary[] }) {
   const [isWhole, setIsWhole] = useState(false)
   const shown = isWhole ? operations : operations.slice(0, operationsAtFirst)

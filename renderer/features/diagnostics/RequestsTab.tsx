@@ -7,7 +7,7 @@ import styles from './Diagnostics.module.css'
 import { countText, millisText } from './figures.ts'
 import { Operations, Requests, Streams } from './RequestTables.tsx'
 
-/** The process, and what a context's requests cost. */
+/** Shows process statistics and the request timings of a context. */
 export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   const [chosen, setChosen] = useState<string | null>(null)
   const list = useStream('diagnostics.timings', isOpen ? { context: chosen } : null)
@@ -15,7 +15,7 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   if (latest === null) return null
   const { contexts } = latest
   const context = chosen ?? (contexts.findLast(({ isOpen }) => isOpen) ?? contexts.at(-1))?.context ?? null
-  // The first answer tells which contexts there are; then the last used one is asked for.
+  // The first response lists the contexts. Select the most recent one to load its details.
   if (chosen === null && context !== null) setChosen(context)
   return (
     <div className={styles.tab}>
@@ -32,7 +32,7 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   )
 }
 
-/** The last value, also while another context is asked for. */
+/** Keeps the previous value while another context loads. */
 function useLatest(value: Timings | null): Timings | null {
   const [latest, setLatest] = useState(value)
   if (value !== null && value !== latest) setLatest(value)

@@ -16,7 +16,7 @@ import type { BundlePreview } from '#shared/ipc/index.ts'
 import { bytesText } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 
-/** What goes into a support bundle, exactly, and where it is written. */
+/** Previews and saves a support bundle. */
 export function SupportTab() {
   const [hidesNames, setHidesNames] = useState(true)
   const prepared = useCall('diagnostics.prepareBundle', { hidesNames })
@@ -143,7 +143,7 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
       </ul>
       <section
         className={styles.preview}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
         tabIndex={0}
         aria-label={`Content of ${file?.name ?? 'the file'}`}
       >
@@ -154,7 +154,7 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
   )
 }
 
-/** A text this long takes the page its time to lay out; the rest is drawn when asked for. */
+/** Long text is slow to lay out, so the rest is rendered on demand. */
 const drawnAtFirst = 60_000
 
 function PreviewText({ text }: { readonly text: string }) {

@@ -4,7 +4,7 @@ import type { RequestTiming } from '#shared/ipc/index.ts'
 const whole = new Intl.NumberFormat()
 const oneDigit = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
 
-/** `0.4 ms`, `12 ms`, `1.2 s`. */
+/** Formats a duration as `0.4 ms`, `12 ms` or `1.2 s`. */
 export function millisText(millis: number): string {
   if (millis >= 1000) return `${oneDigit.format(millis / 1000)} s`
   return `${millis < 10 ? oneDigit.format(millis) : whole.format(Math.round(millis))} ms`
@@ -14,7 +14,7 @@ export function countText(count: number): string {
   return whole.format(count)
 }
 
-/** How a request went, in a word or its status. */
+/** Returns a request's status code, or a short label if it has none. */
 export function outcomeOf(request: RequestTiming): {
   readonly text: string
   readonly meaning: Meaning | null

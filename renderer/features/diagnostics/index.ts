@@ -1,2 +1,2 @@
-/** What Gatehouse says of itself: its log, the timings of its requests, and the support bundle. */
+/** The Diagnostics view: the application log, request timings and the support bundle. */
 export { DiagnosticsView } from './DiagnosticsView.tsx'

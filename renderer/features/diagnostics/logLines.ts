@@ -1,17 +1,17 @@
 import type { LogFrame, LogLevel, LogLine } from '#shared/ipc/index.ts'
 import { filterWords } from '#shared/text/index.ts'
 
-/** What is known of the log here. */
+/** The log lines received so far. */
 export interface KnownLog {
-  /** Ascending by id. */
+  /** Sorted by ascending ID. */
   readonly lines: readonly LogLine[]
-  /** Lines that were lost on the way. */
+  /** The number of lines dropped before they could be delivered. */
   readonly missed: number
 }
 
 export const nothingKnown: KnownLog = { lines: [], missed: 0 }
 
-/** The log with a frame more; what is here already is not taken twice. */
+/** Appends a frame's new lines, skipping duplicates and trimming to the log's capacity. */
 export function joined(known: KnownLog, { lines, missed, capacity }: LogFrame): KnownLog {
   const last = known.lines.at(-1)?.id ?? 0
   const fresh = lines.filter(({ id }) => id > last)
@@ -23,13 +23,13 @@ export interface LogFilter {
   readonly text: string
   /** The least severe level that is shown. */
   readonly level: LogLevel
-  /** Empty: all, and what is about none. */
+  /** Empty matches all lines, including those without a context. */
   readonly context: string
 }
 
 const order: readonly LogLevel[] = ['debug', 'info', 'warn', 'error']
 
-/** Lines that fit: every word of the text occurs in the line. */
+/** Returns the lines that match the level, the context and every search term. */
 export function fitting(lines: readonly LogLine[], filter: LogFilter): readonly LogLine[] {
   const words = filterWords(filter.text)
   const least = order.indexOf(filter.level)
@@ -41,7 +41,7 @@ export function fitting(lines: readonly LogLine[], filter: LogFilter): readonly 
   })
 }
 
-/** A line as text, for the clipboard. */
+/** Formats a line as plain text for the clipboard. */
 export function plainLine({ time, level, message, context, fields }: LogLine): string {
   const parts = [new Date(time).toISOString(), level.toUpperCase().padEnd(5), message, context, fields]
   return parts.filter(part => part !== '').join(' ')

@@ -3,7 +3,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { joined, type KnownLog, nothingKnown } from './logLines.ts'
 
-/** The log as it grows. Each frame holds what is new, so none may be passed over as a state may. */
+/** Streams the application log. Frames are incremental, so none may be skipped. */
 export function useLog(isOpen: boolean): KnownLog & { readonly error: AppErrorBody | null } {
   const [known, setKnown] = useState(nothingKnown)
   const [error, setError] = useState<AppErrorBody | null>(null)

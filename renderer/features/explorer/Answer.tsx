@@ -19,7 +19,7 @@ import styles from './Explorer.module.css'
 import { FollowAnswer } from './FollowAnswer.tsx'
 import type { Sending } from './useSending.ts'
 
-/** What the server answered, or how far that is. */
+/** Shows the server's response, or the state of the pending request. */
 export function Answer({
   operation,
   sending,
@@ -173,7 +173,6 @@ function bodyText(answer: ApiAnswer, form: string): string {
   return form === 'json' ? jsonOf(answer.body) : (yamlOf(answer.body) ?? answer.body)
 }
 
-/** Rows of a table that are drawn. */
 const mostRows = 500
 
 function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof tableOf>> }) {
@@ -192,10 +191,10 @@ function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof ta
         </thead>
         <tbody>
           {table.rows.slice(0, mostRows).map((cells, row) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: rows of one answer never move
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows of a response are never reordered
             <tr key={row}>
               {cells.map((cell, column) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: cells have no name but their column
+                // biome-ignore lint/suspicious/noArrayIndexKey: cells are identified by position
                 <td key={column}>{cell}</td>
               ))}
             </tr>

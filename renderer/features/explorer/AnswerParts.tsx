@@ -4,12 +4,12 @@ import type { ApiAnswer } from '#shared/ipc/index.ts'
 import { counted } from '#shared/text/index.ts'
 import styles from './Explorer.module.css'
 
-/** What kept it from being answered, or what was answered against it. */
+/** Shows a connection error or an error response. */
 export function Refused({ error }: { readonly error: AppErrorBody }) {
   return <EmptyState meaning="bad" title="Request failed" detail={error.message} causes={error.causes} />
 }
 
-/** The status of an answer, with the reason of the server. */
+/** Shows a response's status code and reason. */
 export function StatusChip({
   status,
   reason,
@@ -25,7 +25,7 @@ export function StatusChip({
   )
 }
 
-/** Headers of an answer, closed until they are asked for. */
+/** Lists response headers, collapsed by default. */
 export function Headers({ headers }: { readonly headers: ApiAnswer['headers'] }) {
   if (headers.length === 0) return null
   return (

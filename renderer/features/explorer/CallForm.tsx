@@ -19,7 +19,7 @@ interface CallFormProps {
   readonly draft: DraftCall
 }
 
-/** What an operation takes: the parts of its path, its query, the form of the answer, and a body. */
+/** The form for an operation's path parameters, query parameters, response format and body. */
 export function CallForm({ context, operation, draft }: CallFormProps) {
   const inPath = operation.parameters.filter(parameter => parameter.in === 'path')
   const inQuery = operation.parameters.filter(parameter => parameter.in === 'query')
@@ -69,13 +69,13 @@ function Parameters({
   )
 }
 
-/** What is missing is told by the request below; what is wrong stands at its field. */
+/** Only invalid values get a field error. Missing values are reported in the request preview. */
 function problemOf({ name }: ApiParameter, draft: DraftCall): string | undefined {
   if (draft.values(name).every(value => value === '')) return undefined
   return draft.preview?.problems.find(({ parameter }) => parameter === name)?.message
 }
 
-/** Query parameters stand open: what an operation can do is seen, not searched for. */
+/** Expanded by default, so that the available parameters are easy to discover. */
 function Query({
   parameters,
   draft,
@@ -162,7 +162,7 @@ const names: readonly (readonly [RegExp, string])[] = [
   [/text\/plain/, 'Text'],
 ]
 
-/** A content type in a word. */
+/** Returns a short label for a content type. */
 function formText(type: string): string {
   return names.find(([form]) => form.test(type))?.[1] ?? type
 }

@@ -11,7 +11,7 @@ interface ChannelAnswerProps {
   readonly input: (text: string) => void
 }
 
-/** Messages of a connection to a pod, each with its channel. */
+/** Shows the messages of a WebSocket connection to a Pod, labeled by channel. */
 export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
   const { phase, protocol, total, skipped, code, error } = frame
   const [text, setText] = useState('')

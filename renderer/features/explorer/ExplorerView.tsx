@@ -10,7 +10,7 @@ export interface ExplorerProps {
   readonly place: ExplorerPlace
 }
 
-/** What the server can do, and what its objects are made of. */
+/** Browses the API server's operations and schemas. */
 export function ExplorerView({ context, place }: ExplorerProps) {
   const go = (change: Partial<ExplorerPlace>) =>
     navigate(addressOf.explorer(context, { ...place, ...change }))

@@ -16,7 +16,7 @@ import { pathText } from './FieldSummary.tsx'
 import { fieldPath } from './fieldKey.ts'
 import type { KindPlace } from './kindPlace.ts'
 
-/** Everything that is known of one field, or of the kind itself. */
+/** Shows the schema of a field, or of the kind itself if the path is empty. */
 export function FieldDetail({ place, path: key }: { readonly place: KindPlace; readonly path: string }) {
   const { context, group, version, kind } = place
   const path = [...fieldPath(key)]

@@ -3,11 +3,11 @@ import styles from './Explorer.module.css'
 
 interface FieldSummaryProps {
   readonly field: SchemaField
-  /** With the whole path: where it stands among others of its name. */
+  /** Shows the full path instead of only the name, as in search results. */
   readonly isWhole?: boolean
 }
 
-/** A field on one line: its name, its type, and what asks for attention. */
+/** A one-line summary of a field: its name, type and flags. */
 export function FieldSummary({ field, isWhole = false }: FieldSummaryProps) {
   return (
     <>
@@ -21,7 +21,7 @@ export function FieldSummary({ field, isWhole = false }: FieldSummaryProps) {
   )
 }
 
-/** A path as people write it: `spec.containers[].image`. */
+/** Formats a path such as `spec.containers[].image`. */
 export function pathText(path: readonly string[]): string {
   return path.join('.').replaceAll('.[]', '[]').replaceAll('.{}', '{}')
 }

@@ -21,10 +21,10 @@ interface FollowAnswerProps {
   readonly entries: readonly FollowEntry[]
 }
 
-/** Entries drawn at once; older ones are kept and come back by pausing. */
+/** The number of entries rendered while live. Pausing shows all buffered entries. */
 const mostShown = 200
 
-/** What a stream brings, the newest first; while paused what is shown stays. */
+/** Lists a stream's entries, newest first. Pausing freezes the list. */
 export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
   const [paused, setPaused] = useState<readonly FollowEntry[] | null>(null)
   const [chosen, setChosen] = useState<FollowEntry | null>(null)

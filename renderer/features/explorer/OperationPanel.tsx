@@ -11,11 +11,11 @@ import { useSending } from './useSending.ts'
 
 interface OperationPanelProps {
   readonly context: ContextId
-  /** Id of an operation of the server. */
+  /** The operation ID. */
   readonly operation: string
 }
 
-/** One operation: its form, its request as text, and what the server answered. */
+/** Shows an operation's form, request preview and response. */
 export function OperationPanel({ context, operation: id }: OperationPanelProps) {
   const { value: operation, error, again } = useCall('explorer.operation', { context, operation: id })
   const draft = useDraftCall(context, id)

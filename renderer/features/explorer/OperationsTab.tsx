@@ -11,12 +11,12 @@ import { Tree, type TreeRow } from './Tree.tsx'
 
 export interface OperationsTabProps {
   readonly context: ContextId
-  /** Id of the chosen operation; empty: none. */
+  /** The ID of the selected operation, or empty if there is none. */
   readonly operation: string
   readonly onGo: (place: { readonly operation: string }) => void
 }
 
-/** Every operation as a tree, and the chosen one beside it. */
+/** A tree of all operations, with the selected operation beside it. */
 export function OperationsTab({ context, operation, onGo }: OperationsTabProps) {
   const { value: catalog, error } = useStream('explorer.catalog', { context })
   if (error !== null)
@@ -169,7 +169,7 @@ function rowOf(operation: ApiOperationSummary, level: number, chosen: string): T
   }
 }
 
-/** Tells apart what is done to one object, in one namespace, and in all. */
+/** Distinguishes namespaced collection operations from cluster-wide ones. */
 function scopeText({ path, action, resource }: ApiOperationSummary): string {
   if (resource === '' || action === 'connect') return ''
   if (path.includes('{name}')) return ''

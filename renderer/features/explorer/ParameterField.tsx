@@ -10,10 +10,10 @@ interface ParameterFieldProps {
   readonly onChange: (values: readonly string[]) => void
 }
 
-/** Characters of documentation that stand open; the rest is a press away. */
+/** Longer documentation is truncated until the user expands it. */
 const shortText = 160
 
-/** One parameter with its documentation beside it. */
+/** A parameter's input and its documentation. */
 export function ParameterField({ parameter, values, problem, onChange }: ParameterFieldProps) {
   const { documentation } = parameter
   const [isWhole, setIsWhole] = useState(false)

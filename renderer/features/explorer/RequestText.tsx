@@ -18,13 +18,13 @@ interface RequestProps {
   readonly operation: ApiOperation
   readonly preview: RequestPreview | null
   readonly sending: Sending
-  /** Null while the request is not whole. */
+  /** Null while the request is incomplete or invalid. */
   readonly onSend: (() => void) | null
   readonly reveal: boolean
   readonly onReveal: (reveal: boolean) => void
 }
 
-/** What is asked for, and the button that asks: in sight wherever the form is. */
+/** A sticky header with the method, the path and the send button. */
 export function RequestHead({ operation, preview, sending, onSend, reveal, onReveal }: RequestProps) {
   const isSecret = operation.group === '' && operation.resource === 'secrets'
   const route = preview?.route ?? 'read'
@@ -54,7 +54,7 @@ export function RequestHead({ operation, preview, sending, onSend, reveal, onRev
   )
 }
 
-/** The request as it will be sent, and how others would send it. */
+/** Shows the HTTP request and the equivalent kubectl and curl commands. */
 export function RequestText({
   preview,
   error,

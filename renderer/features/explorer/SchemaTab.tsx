@@ -15,13 +15,13 @@ import { VersionDifferences } from './VersionDifferences.tsx'
 
 interface SchemaTabProps {
   readonly context: ContextId
-  /** `apps/v1/Deployment`; empty: none is chosen. */
+  /** For example `apps/v1/Deployment`. Empty if no kind is selected. */
   readonly kind: string
   readonly path: string
   readonly onGo: (place: Partial<ExplorerPlace>) => void
 }
 
-/** The fields of any kind, as its server publishes them. */
+/** Browses the OpenAPI schema of any kind. */
 export function SchemaTab({ context, kind, path, onGo }: SchemaTabProps) {
   const discovery = useDiscovery(context)
   const resources = discovery?.resources ?? noResources
@@ -129,7 +129,7 @@ function Kind({ place, versions, path, onGo }: KindProps) {
   )
 }
 
-/** As `useFieldTree` names the kind itself. */
+/** The key that `useFieldTree` uses for the kind itself. */
 const rootKey = fieldKey([])
 
 function foundText(count: number): string {

@@ -4,9 +4,9 @@ import styles from './Tree.module.css'
 
 export interface TreeRow {
   readonly id: string
-  /** From 1. */
+  /** The 1-based nesting depth. */
   readonly level: number
-  /** Undefined: nothing is inside. */
+  /** Undefined for a leaf. */
   readonly isExpanded?: boolean | undefined
   readonly isSelected: boolean
   readonly content: ReactNode
@@ -14,13 +14,13 @@ export interface TreeRow {
 
 export interface TreeProps {
   readonly label: string
-  /** The rows in sight, in order. */
+  /** The visible rows, in display order. */
   readonly rows: readonly TreeRow[]
   readonly onToggle: (id: string) => void
   readonly onSelect: (id: string) => void
 }
 
-/** A tree with the keyboard of the APG. One row takes the focus; arrows lead on from there. */
+/** A tree with a roving tabindex that follows the ARIA Authoring Practices keyboard pattern. */
 export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   const place = useRef<HTMLDivElement>(null)
   const [focused, setFocused] = useState('')
@@ -76,7 +76,7 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   return (
     <div ref={place} role="tree" aria-label={label} className={styles.tree} onKeyDown={onKeyDown}>
       {rows.map((row, index) => (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: keys are heard by the tree
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the parent tree handles keyboard events
         <div
           key={row.id}
           role="treeitem"

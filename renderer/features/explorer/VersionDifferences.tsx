@@ -12,7 +12,7 @@ interface VersionDifferencesProps {
 
 const meanings = { added: 'good', removed: 'bad', changed: 'warning' } as const
 
-/** What another version of the kind has more, less, or differently. */
+/** Lists the fields that were added, removed or changed between two versions of a kind. */
 export function VersionDifferences({ place, versions }: VersionDifferencesProps) {
   const { context, group, version, kind } = place
   const others = versions.filter(each => each !== version)

@@ -1,16 +1,16 @@
 import { printYaml } from '#shared/diff/index.ts'
 import { isMapping, tryParseExact } from '#shared/kube/index.ts'
 
-/** Characters of a body that are drawn; what is longer is copied, not read. */
+/** Longer bodies are truncated for display but can still be copied in full. */
 export const mostDrawn = 400_000
 
-/** JSON as YAML; null where it is none. */
+/** Converts JSON to YAML. Returns null if the text is not JSON. */
 export function yamlOf(text: string): string | null {
   const value = tryParseExact(text)
   return value === undefined ? null : printYaml(value)
 }
 
-/** JSON indented; as it came where it is none. */
+/** Pretty-prints JSON. Other text is returned unchanged. */
 export function jsonOf(text: string): string {
   const value = tryParseExact(text)
   return value === undefined ? text : JSON.stringify(value, null, 2)
@@ -21,7 +21,7 @@ export interface AnswerTable {
   readonly rows: readonly (readonly string[])[]
 }
 
-/** Rows of a Table of the server; null for everything else. */
+/** Parses a Kubernetes Table response. Returns null for any other body. */
 export function tableOf(text: string): AnswerTable | null {
   const value = tryParseExact(text)
   if (!isMapping(value) || value.kind !== 'Table' || !Array.isArray(value.columnDefinitions)) return null
@@ -40,7 +40,6 @@ function cellText(value: unknown): string {
       : JSON.stringify(value)
 }
 
-/** Text that can be drawn, and whether it is all of it. */
 export function drawn(text: string): { readonly text: string; readonly isCut: boolean } {
   return text.length <= mostDrawn ? { text, isCut: false } : { text: text.slice(0, mostDrawn), isCut: true }
 }

@@ -1,9 +1,9 @@
-/** Names a field in addresses and trees. */
+/** Encodes a field path as a key for URLs and tree rows. */
 export function fieldKey(path: readonly string[]): string {
   return path.length === 0 ? '(kind)' : path.map(step => step.replaceAll('.', '..')).join('.')
 }
 
-/** The way back of `fieldKey`. */
+/** The inverse of `fieldKey`. */
 export function fieldPath(key: string): readonly string[] {
   if (key === '' || key === '(kind)') return []
   return key.split(/(?<!\.)\.(?!\.)/).map(step => step.replaceAll('..', '.'))

@@ -1,5 +1,2 @@
-/**
- * The API explorer: every operation that a server offers as a form with its request and its answer, and the
- * schema of every kind as a tree.
- */
+/** The API explorer: a request form for every API operation and a schema tree for every kind. */
 export { ExplorerView } from './ExplorerView.tsx'

@@ -1,6 +1,6 @@
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** A kind in one version, of one context. */
+/** Identifies a group, version and kind in a context. */
 export interface KindPlace {
   readonly context: ContextId
   readonly group: string

@@ -1,7 +1,6 @@
 import type { ApiOperationSummary } from '#shared/ipc/index.ts'
 import { filterWords } from '#shared/text/index.ts'
 
-/** Rows drawn for a search; typing narrows them. */
 export const mostFound = 300
 
 export type OperationNode =
@@ -29,7 +28,7 @@ interface Branch {
   readonly operations: ApiOperationSummary[]
 }
 
-/** Operations by group and version, then by resource. Of no resource come first: health, versions, discovery. */
+/** Groups operations by API version and then by resource. Non-resource endpoints come first. */
 export function operationRows(
   operations: readonly ApiOperationSummary[],
   expanded: ReadonlySet<string>,
@@ -58,7 +57,7 @@ export function operationRows(
 
 const serverTitle = 'Server'
 
-/** Discovery and health are of the server; what is of a version, of that. */
+/** Non-resource endpoints, such as health and discovery, are grouped under "Server". */
 function titleOf({ group, version, resource }: ApiOperationSummary): { title: string; detail: string } {
   if (version === '' || resource === '') return { title: serverTitle, detail: 'health, discovery' }
   return { title: group === '' ? `core/${version}` : `${group}/${version}`, detail: '' }
@@ -101,7 +100,7 @@ function countOf(each: Branch): number {
   return [...each.branches.values()].reduce((sum, inner) => sum + countOf(inner), each.operations.length)
 }
 
-/** Ids of the branches around an operation. */
+/** Returns the IDs of an operation's ancestor branches. */
 export function branchesOf(operation: ApiOperationSummary): readonly string[] {
   const { title } = titleOf(operation)
   if (operation.resource === '') return [title]
@@ -111,7 +110,7 @@ export function branchesOf(operation: ApiOperationSummary): readonly string[] {
     : [title, resource, `${resource}/${operation.subresource}`]
 }
 
-/** Operations that have every word in their method, path, kind or action. */
+/** Returns the operations whose method, path, kind, action or API version contain every search term. */
 export function matchingOperations(
   operations: readonly ApiOperationSummary[],
   filter: string,
@@ -123,7 +122,7 @@ export function matchingOperations(
   })
 }
 
-/** What an operation does, in words. */
+/** Returns a short label for an operation. */
 export function actionText({ action, method, path, subresource }: ApiOperationSummary): string {
   switch (action) {
     case 'watch':

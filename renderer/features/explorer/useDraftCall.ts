@@ -4,13 +4,13 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ApiCall, RequestPreview } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** A call as it is being filled in, with the request that it makes. */
+/** The state of the request form and its preview. */
 export interface DraftCall {
   readonly call: ApiCall
-  /** Of what was filled in last; null before the first came. */
+  /** The latest preview, or null until the first has loaded. */
   readonly preview: RequestPreview | null
   readonly error: AppErrorBody | null
-  /** Values of a parameter, one for each time that it is given. */
+  /** Returns all values of a parameter, which may be repeated. */
   values(name: string): readonly string[]
   set(name: string, values: readonly string[]): void
   change(change: Partial<Pick<ApiCall, 'accept' | 'contentType' | 'body'>>): void
@@ -22,7 +22,7 @@ export function useDraftCall(context: ContextId, operation: string): DraftCall {
   })
   const call = useMemo(() => ({ context, operation, ...fields }), [context, operation, fields])
   const { value, error } = useCall('explorer.preview', call)
-  // While one is made the last stays: the text must not blink with every key.
+  // Keep the previous preview while the next one loads, to avoid flicker on each keystroke.
   const last = useRef<RequestPreview | null>(null)
   if (value !== null) last.current = value
   const set = useCallback(

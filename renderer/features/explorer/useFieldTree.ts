@@ -14,7 +14,7 @@ export interface FieldTree {
   toggle(id: string): void
 }
 
-/** Fields are read as they are opened; the ones around the chosen field are open from the start. */
+/** Loads fields lazily as they are expanded. The selected field's ancestors start expanded. */
 export function useFieldTree({ context, group, version, kind }: KindPlace, chosen: string): FieldTree {
   const [known, setKnown] = useState<ReadonlyMap<string, SchemaPlace>>(new Map())
   const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set([fieldKey([]), ...around(chosen)]))
@@ -38,7 +38,7 @@ export function useFieldTree({ context, group, version, kind }: KindPlace, chose
       const failed = settled.find(each => each.status === 'rejected')
       setKnown(before => new Map([...before, ...found]))
       if (failed === undefined) return
-      // What cannot be read is not asked for again and again.
+      // Collapse fields that failed to load, so that they are not requested repeatedly.
       setOpen(
         before =>
           new Set(

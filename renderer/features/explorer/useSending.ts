@@ -11,7 +11,7 @@ import type {
   FollowFrame,
 } from '#shared/ipc/index.ts'
 
-/** Entries of a stream that the page keeps: the newest. */
+/** Older stream entries are discarded. */
 export const mostKept = 1000
 
 export type Received =
@@ -34,13 +34,13 @@ export type Received =
 
 export interface Sending {
   readonly received: Received
-  /** Something is under way or stays open. */
+  /** True while a request is pending or a stream is open. */
   readonly isBusy: boolean
   send(route: CallRoute, reveal: boolean): void
   stop(): void
 }
 
-/** Sends a call on its route; one at a time. Ends with the component. */
+/** Sends one API call at a time and cancels it on unmount. */
 export function useSending(call: ApiCall): Sending {
   const [received, setReceived] = useState<Received>({ type: 'nothing' })
   const running = useRef<(() => void) | null>(null)
@@ -72,7 +72,7 @@ function stopped(now: Received): Received {
 
 type Take = (received: Received) => void
 
-/** @returns ends it */
+/** @returns a function that cancels the call */
 function begin(route: CallRoute, call: ApiCall, reveal: boolean, take: Take, over: () => void): () => void {
   switch (route) {
     case 'read':

@@ -8,10 +8,10 @@ export interface ForwardActionsProps {
   readonly forward: Forward
 }
 
-/** Stop or start, copy, forget. What goes wrong stands in the row, which main says. */
+/** The Start/Stop, Copy and Remove buttons of a port forward. */
 export function ForwardActions({ forward }: ForwardActionsProps) {
   const { id, ref, address, ports } = forward
-  /** A start may take minutes, and be stopped meanwhile. */
+  /** Starting can take minutes and can be stopped, so only stopping or removing disables the buttons. */
   const [isEnding, setIsEnding] = useState(false)
   const run = async (method: 'forwards.stop' | 'forwards.restart' | 'forwards.forget', done: string) => {
     setIsEnding(method !== 'forwards.restart')

@@ -26,7 +26,7 @@ export interface ForwardDialogProps {
   readonly onClose: () => void
 }
 
-/** Asks which ports of a target are forwarded to which of this machine, and starts the forward. */
+/** Lets the user map a target's ports to local ports, and starts the port forward. */
 export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProps) {
   const { group, version, resource } = objectRef.resource
   const { namespace, name } = objectRef
@@ -138,7 +138,7 @@ interface WhereProps {
   readonly choices: ForwardChoices
 }
 
-/** The cluster, and the pod that would be taken first. */
+/** Shows the context, the namespace and the first Pod that would receive connections. */
 function Where({ context, namespace, choices }: WhereProps) {
   const entry = useContextEntry(context)
   const [first, ...others] = choices.pods

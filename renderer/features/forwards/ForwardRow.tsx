@@ -12,7 +12,7 @@ export interface ForwardRowsProps {
   readonly forward: Forward
 }
 
-/** A forward: its line, and below it what is to be said of it. */
+/** A port forward's table row, followed by a row for its errors if there are any. */
 export function ForwardRows({ forward }: ForwardRowsProps) {
   const { ref, kind, context, address, ports, pod, moves, connections, bytes } = forward
   const { meaning, text } = stateOf(forward)
@@ -62,7 +62,7 @@ interface PlaceProps {
   readonly isOpen: boolean
 }
 
-/** The local address, as a link where a browser can do something with it, and the port it leads to. */
+/** Shows the local address and the remote port. The address is a link for web ports. */
 function Place({ address, port, isOpen }: PlaceProps) {
   const page = isOpen ? pageOf(address, port) : null
   const shown = shownHost(address, port)

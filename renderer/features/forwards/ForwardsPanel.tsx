@@ -4,7 +4,7 @@ import { ForwardRows } from './ForwardRow.tsx'
 
 const columns = ['Target', 'State', 'Local address', 'Context', 'Pod', 'Connections', 'Bytes sent / received']
 
-/** All port-forwards, those that run and those that are remembered. */
+/** Lists all running and saved port forwards. */
 export function ForwardsPanel() {
   const forwards = useForwards()
   if (forwards === null) return null

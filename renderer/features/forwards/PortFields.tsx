@@ -8,13 +8,13 @@ export interface PortFieldsProps {
   readonly choices: ForwardChoices
   readonly draft: Draft
   readonly problems: DraftProblems
-  /** A Service has no ports but its own; a container may listen on more than it declares. */
+  /** False for a Service. Unlike a Service, a container can listen on ports that it does not declare. */
   readonly mayTypeOther: boolean
   readonly onChange: (draft: Draft) => void
   readonly onSubmit: () => void
 }
 
-/** The ports of a target, each with its port on this machine. */
+/** Lists a target's ports, each with an input for the local port. */
 export function PortFields({ choices, draft, problems, mayTypeOther, onChange, onSubmit }: PortFieldsProps) {
   const change = (index: number, part: Partial<PortDraft>) =>
     onChange({ ...draft, ports: draft.ports.map((port, at) => (at === index ? { ...port, ...part } : port)) })

@@ -1,21 +1,21 @@
 import type { ForwardChoices } from '#shared/ipc/index.ts'
 
-/** A port in the dialog: whether it is forwarded, and to which port of this machine. */
+/** The form state of one port. */
 export interface PortDraft {
-  /** What is asked for: a number or a name; empty for the port that is typed. */
+  /** The remote port's number or name. */
   readonly asked: string
   readonly isChosen: boolean
-  /** As typed; empty: any free port. */
+  /** The local port as entered. Empty means any free port. */
   readonly local: string
 }
 
 export interface Draft {
   readonly ports: readonly PortDraft[]
-  /** A port that no container declares, as typed; empty for none. */
+  /** A port that no container declares. `remote` is empty if none was entered. */
   readonly other: { readonly remote: string; readonly local: string }
 }
 
-/** The first port that can be forwarded to is chosen: one press of Enter is enough. */
+/** Preselects the first TCP port, so that the user only has to press Enter. */
 export function initialDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
   const first = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
@@ -29,15 +29,14 @@ export function initialDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
 }
 
 export interface DraftProblems {
-  /** What is wrong with a local port, by its place; absent where it is right or not forwarded. */
+  /** Local port errors, keyed by the port's index. */
   readonly locals: ReadonlyMap<number, string>
   readonly otherRemote?: string
   readonly otherLocal?: string
-  /** Nothing would be forwarded. */
+  /** True if no port is selected. */
   readonly isNothing: boolean
 }
 
-/** What has to be put right before the draft can be started. */
 export function problemsOf({ ports, other }: Draft): DraftProblems {
   const locals = new Map<number, string>()
   const seen = new Set<string>()
@@ -67,7 +66,7 @@ export function isReady({ locals, otherRemote, otherLocal, isNothing }: DraftPro
   return locals.size === 0 && otherRemote === undefined && otherLocal === undefined && !isNothing
 }
 
-/** What is asked of main; 0 stands for any free port. */
+/** Converts the draft to the request format. Local port 0 means any free port. */
 export function wantedPorts({ ports, other }: Draft): { asked: string; local: number }[] {
   const chosen = ports.filter(({ isChosen }) => isChosen)
   const remote = other.remote.trim()

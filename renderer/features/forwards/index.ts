@@ -1,6 +1,6 @@
 /**
- * Port-forwards: the dialog that starts one, and the panel of all that run or are remembered. Both show
- * what main holds; closing them ends nothing.
+ * The port forward dialog and panel. The main process owns the forwards, so closing these views does not stop
+ * them.
  */
 export { ForwardDialog, type ForwardDialogProps } from './ForwardDialog.tsx'
 export { ForwardsPanel } from './ForwardsPanel.tsx'

@@ -26,7 +26,7 @@ const columns = [
   column('Updated', 'date'),
   column('Message'),
 ]
-/** A narrow window leaves the room to the message. The release's page has the other fields. */
+/** In a narrow window, drop columns to make room for the message. The release page shows them. */
 const narrowed = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
 const narrowColumns = narrowed(columns)
 const byName = { column: 'Name', descending: false }

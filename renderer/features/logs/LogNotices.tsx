@@ -3,7 +3,7 @@ import { Age, Banner } from '#renderer/components/ui/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import type { LogFacts } from './feed/LogFeed.ts'
 
-/** Lines above those of the log that hold for all of them: it is not live, or not all may be read. */
+/** Banners for a lost connection and for containers whose logs could not be read. */
 export function LogNotices({ facts }: { readonly facts: LogFacts | null }) {
   const since = useLostSince(facts?.sources ?? [])
   if (facts === null || facts.total === 0) return null
@@ -27,7 +27,7 @@ export function LogNotices({ facts }: { readonly facts: LogFacts | null }) {
   )
 }
 
-/** Since when no source is live any more, in milliseconds since the epoch; null while one is, or none has to be. */
+/** Returns the time (epoch ms) when the last live source started retrying, or null while connected. */
 function useLostSince(sources: readonly LogSource[]): number | null {
   const [since, setSince] = useState<number | null>(null)
   const isLost =

@@ -10,13 +10,13 @@ interface LogStatesProps extends LogParts {
   readonly context: ContextId
 }
 
-/** What stands in place of the lines when there are none. */
+/** The empty state of the log view. */
 export function LogStates({ context, place, words, logs, actions }: LogStatesProps) {
   const { facts, error } = logs
   const isLate = useLater(200)
   const isDump = useContextEntry(context)?.origin === 'snapshot'
   const state = emptyState({ place, words, facts, error, isDump })
-  // Work under 200 ms shows no sign of itself.
+  // Delay transient states by 200 ms to avoid flicker.
   if (state.isPassing && !isLate) return null
   return (
     <div className={styles.state}>

@@ -26,13 +26,13 @@ export interface LogsBodyProps {
   readonly place: LogPlace
   readonly isActive: boolean
   readonly change: (part: Partial<Omit<LogPlace, 'target'>>) => void
-  /** The same logs in another place of the app. */
+  /** Opens the same logs in a tab or in the dock. */
   readonly elsewhere: { readonly label: string; readonly open: () => void }
 }
 
 const nothingHidden: readonly number[] = []
 
-/** Logs with all that is chosen about them. */
+/** The log viewer with its toolbars, details pane and status bar. */
 export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBodyProps) {
   const words = useTargetWords(context, place.target)
   const [hidden, setHidden] = useState(nothingHidden)
@@ -45,7 +45,7 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
   const root = useRef<HTMLDivElement>(null)
   const logs = useLogReading(context, place, isActive, hidden)
   const { feed, tags } = logs
-  // Ids of sources are those of one reading.
+  // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
   useEffect(() => (feed === null ? undefined : setHidden(nothingHidden)), [feed])
   const given = {
     feed,
@@ -66,7 +66,7 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
   }
   const shared = { words, place, logs, hidden, cursor, reading, isDetailed, elsewhere, change, actions }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: keys of the whole, wherever in it the focus is
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles shortcuts that bubble up from any child
     <div ref={root} className={styles.logs} onKeyDown={onKeyDown}>
       <LogToolbar {...shared} />
       <ShownBar {...shared} />
@@ -117,7 +117,7 @@ interface LinesProps extends LogParts {
   readonly onMenu: (point: MenuPoint) => void
 }
 
-/** Pixels of a line by density. */
+/** Line heights in pixels. */
 const lineHeights = { compact: 20, comfortable: 24 } as const
 
 function Lines(props: LinesProps) {

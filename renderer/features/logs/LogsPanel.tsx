@@ -7,11 +7,11 @@ import { keepPanelPlace, usePanelPlace } from './panelPlaces.ts'
 export interface LogsPanelProps {
   readonly context: ContextId
   readonly target: LogTarget
-  /** Whether it is on screen: of others lines come once a second. */
+  /** Whether the panel is visible. Background panels update once per second. */
   readonly isActive: boolean
 }
 
-/** Logs as a part of another view; what is chosen lasts as long as the page. */
+/** An embedded log viewer. Its options are kept in memory until the page is reloaded. */
 export function LogsPanel({ context, target, isActive }: LogsPanelProps) {
   const place = usePanelPlace(context, target)
   return (

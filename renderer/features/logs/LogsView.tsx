@@ -10,7 +10,7 @@ export interface LogsViewProps {
   readonly place: LogPlace
 }
 
-/** Logs as a view of their own: every choice is in the address. */
+/** A standalone log view that stores its options in the URL. */
 export function LogsView({ context, place }: LogsViewProps) {
   const isActive = useIsViewActive()
   const openElsewhere = () => {

@@ -5,12 +5,12 @@ import type { Reading } from './lines/follow.ts'
 
 export interface ResumeButtonProps {
   readonly reading: Reading
-  /** Lines that came since. */
+  /** The number of lines received since following stopped. */
   readonly behind: number
   readonly onPress: () => void
 }
 
-/** Says that what is shown stands still, what it lacks, and leads back to the end. */
+/** Shown while the log is not being followed. Displays the number of new lines and jumps to the end. */
 export function ResumeButton({ reading, behind, onPress }: ResumeButtonProps) {
   if (reading === 'following') return null
   return (

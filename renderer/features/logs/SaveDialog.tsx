@@ -14,7 +14,6 @@ import { bytesText, counted } from '#shared/text/index.ts'
 
 export interface SaveDialogProps {
   readonly session: string
-  /** A filter is in force. */
   readonly isFiltered: boolean
   readonly hasSources: boolean
   readonly onClose: () => void
@@ -26,7 +25,7 @@ interface Saved {
   readonly bytes: number
 }
 
-/** Writes what is held to a file of the user's. */
+/** Saves the buffered lines to a file. */
 export function SaveDialog(props: SaveDialogProps) {
   const { session, onClose } = props
   const [isFiltered, setIsFiltered] = useState(props.isFiltered)

@@ -20,7 +20,7 @@ const phases: readonly { readonly phase: Phase; readonly word: string; readonly 
     { phase: 'ended', word: 'ended', meaning: null },
   ]
 
-/** How the sources do, what comes and what is held. */
+/** Shows the source status, line rate and buffer usage. */
 export function StatusStrip(props: LogParts) {
   const { facts, error } = props.logs
   const { selected } = props.cursor
@@ -59,7 +59,7 @@ function Stopped() {
   )
 }
 
-/** Counts by state; pressed it names them. */
+/** Shows source counts by phase, with a popover that lists the sources. */
 function Sources({ facts, logs, hidden, actions }: LogParts & { readonly facts: LogFacts }) {
   const { sources } = facts
   const counts = phases.flatMap(({ phase, word, meaning }) => {

@@ -6,7 +6,7 @@ import type { LogFacts } from './feed/LogFeed.ts'
 
 export interface EmptyLogs {
   readonly place: LogPlace
-  /** What is followed. */
+  /** For example `Deployment web`. */
   readonly words: string
   readonly facts: LogFacts | null
   readonly error: AppErrorBody | null
@@ -18,13 +18,13 @@ export interface EmptyWords {
   readonly detail: string
   readonly meaning?: Meaning | undefined
   readonly causes?: readonly string[] | undefined
-  /** It is soon over. */
+  /** True for loading states. */
   readonly isPassing: boolean
-  /** Lines are there, but the filter lets none through. */
+  /** True if there are lines, but the filter hides all of them. */
   readonly canClear: boolean
 }
 
-/** Why there are no lines, and what may be done about it. */
+/** Explains why there are no lines to show. */
 export function emptyState(logs: EmptyLogs): EmptyWords {
   const { facts, error, words } = logs
   const fails = (failed: AppErrorBody, more: readonly AppErrorBody[] = []) => failure(logs, failed, more)

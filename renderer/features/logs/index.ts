@@ -1,7 +1,6 @@
 /**
- * Logs of pods as they come: `LogsPanel` for the dock and the page of an object, `LogsView` as a view
- * with an address of its own. Lines are drawn from a window that main holds; the end is followed
- * until the reader leaves it.
+ * Live Pod logs. `LogsPanel` is embedded in the dock and object pages, and `LogsView` has its own URL. The
+ * main process buffers the lines and sends only the visible window.
  */
 export { LogsPanel, type LogsPanelProps } from './LogsPanel.tsx'
 export { LogsView, type LogsViewProps } from './LogsView.tsx'

@@ -13,13 +13,13 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 interface PanelPlaces {
   readonly byTarget: ReadonlyMap<string, LogPlace>
-  /** How lines were drawn last: others begin with the same. */
+  /** The most recent display options, used as defaults for new panels. */
   readonly looks: LogLooks
 }
 
 const places = create<PanelPlaces>()(() => ({ byTarget: new Map(), looks: plainLogLooks }))
 
-/** What was chosen for the logs of a target in a panel, or what they begin with. */
+/** Returns the saved panel options for a target, or the defaults. */
 export function usePanelPlace(context: ContextId, target: LogTarget): LogPlace {
   const key = keyOf(context, target)
   const kept = places(state => state.byTarget.get(key))

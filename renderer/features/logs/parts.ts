@@ -4,9 +4,9 @@ import type { ShownCursor } from './lines/LogGrid.ts'
 import type { LogActions } from './useLogActions.ts'
 import type { LogReading } from './useLogReading.ts'
 
-/** What the parts of the view share. */
+/** Props shared by the log viewer's components. */
 export interface LogParts {
-  /** What is followed. */
+  /** For example `Deployment web`. */
   readonly words: string
   readonly place: LogPlace
   readonly logs: LogReading

@@ -10,9 +10,9 @@ import type { LogGrid } from './lines/LogGrid.ts'
 
 export type FieldTerm = LogPlaceFilter['fields'][number]
 
-/** What can be done with logs, from keys, buttons and menus alike. */
+/** The log viewer's commands, shared by shortcuts, buttons and menus. */
 export interface LogActions {
-  /** True when the key had a meaning here. */
+  /** Returns true if the key was handled. */
   key(event: KeyboardEvent, root: HTMLElement | null): boolean
   find(isBackward: boolean): void
   toBegin(): void
@@ -48,7 +48,7 @@ export interface ActionParts {
   readonly setIsDetailed: (isDetailed: boolean) => void
 }
 
-/** The same object for as long as the component is there; it acts on what holds now. */
+/** Returns a stable object whose actions always use the latest props. */
 export function useLogActions(parts: ActionParts): LogActions {
   const latest = useRef(parts)
   latest.current = parts
@@ -120,7 +120,7 @@ interface LookKeys {
   readonly isDetailed: boolean
 }
 
-/** Keys that are heard anywhere in the view but in fields, menus and dialogs. */
+/** Returns the action for a shortcut. Keys pressed in inputs, menus and dialogs are ignored. */
 function keyAction(
   event: KeyboardEvent,
   root: HTMLElement | null,
@@ -130,7 +130,7 @@ function keyAction(
   const { target } = event
   const command = commandOf(event)
   if (!(target instanceof HTMLElement)) return null
-  // Menus and dialogs stand elsewhere in the document, but here for React.
+  // React bubbles events from portals, so check that the target is inside the root element.
   if (root?.contains(target) !== true || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return null
   if (command === '' && !event.altKey) {
     const hasOwn = getSelection()?.isCollapsed === false

@@ -8,7 +8,7 @@ import type { TextRange } from './lines/segments.ts'
 import { type SourceTag, tagsOf } from './lines/sources.ts'
 
 export interface LogReading extends Followed {
-  /** What is wrong with the patterns that were typed; null for nothing. */
+  /** Syntax errors in the filter and search patterns. Null if the pattern is valid. */
   readonly problems: { readonly filter: string | null; readonly search: string | null }
   readonly isFiltered: boolean
   readonly tags: ReadonlyMap<number, SourceTag>
@@ -18,8 +18,8 @@ export interface LogReading extends Followed {
 const noSources: readonly LogSource[] = []
 
 /**
- * Follows the logs of a place.
- * @param hidden sources that are left out
+ * Follows a target's logs with the given filter and search.
+ * @param hidden the IDs of sources to exclude
  */
 export function useLogReading(
   context: ContextId,
@@ -39,17 +39,17 @@ export function useLogReading(
   const sourceKey = JSON.stringify(
     sources.map(({ id, namespace, pod, container }) => [id, namespace, pod, container]),
   )
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the names
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the source names
   const tags = useMemo(() => tagsOf(sources), [sourceKey])
   const searchKey = JSON.stringify(search)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the search
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the search options
   const hits = useMemo(() => hitsOf(search), [searchKey])
   const { text, levels, fields } = known
   const isFiltered = text !== '' || levels.length + fields.length + hidden.length > 0
   return { ...followed, problems, isFiltered, tags, hitsOf: hits }
 }
 
-/** A filter that cannot be read is typed on; the last one that could stays in force. */
+/** Keeps the last valid filter active while the user is typing an invalid one. */
 function useLastGood<T>(value: T, isGood: boolean, first: T): T {
   const last = useRef(first)
   if (isGood) last.current = value

@@ -2,7 +2,7 @@ import { useDiscovery } from '#renderer/platform/live/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** What is followed, in words: `Deployment web`, `pods with app=web in shop`. */
+/** Describes a log target, such as `Deployment web` or `Pods matching app=web in shop`. */
 export function useTargetWords(context: ContextId, target: LogTarget): string {
   const discovery = useDiscovery(context)
   if (target.type === 'selector') {

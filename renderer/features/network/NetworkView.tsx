@@ -31,7 +31,7 @@ function queryOf({ from, to, port, tab, cell, focus }: NetworkPlace): NetworkQue
 export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   const query = queryOf(place)
   const { value, params, error } = useStream('network.view', { context, query }, { updateWith: 'query' })
-  // The previous result stays on screen while the next one is computed, except for its answer.
+  // Keep showing the previous result while the next one is computed, except for the connection check.
   const latest = useRef<NetworkResult | null>(null)
   latest.current = value?.result ?? latest.current
   const result = latest.current

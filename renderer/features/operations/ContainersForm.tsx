@@ -9,13 +9,13 @@ import styles from './Operations.module.css'
 const names = ['cpu', 'memory'] as const
 const sides = ['requests', 'limits'] as const
 
-/** Image, environment and resources by container: of the pod template of a workload, or of a running pod. */
+/** Edits each container's image, environment and resources, in a Pod template or a running Pod. */
 export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
   const { object, operation } = props
   const pod = object === null ? null : podSpecOf(object)
   const containers = listAt(pod, 'containers')
   const first = listAt(pod, 'initContainers').filter(
-    // Of those that have ended there is nothing to resize.
+    // Only sidecar init containers keep running, so only they can be resized.
     container => operation.type === 'containers' || textAt(container, 'restartPolicy') === 'Always',
   )
   if (containers.length === 0) return <EmptyState title="No containers found" />
@@ -33,7 +33,6 @@ export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
 
 interface ContainerFieldsProps extends FormProps<'resize' | 'containers'> {
   readonly container: unknown
-  /** It runs before the others. */
   readonly isFirst: boolean
 }
 
@@ -104,7 +103,7 @@ type Side = (typeof sides)[number]
 type Containers = Extract<Operation, { readonly type: 'containers' }>
 type ContainerChange = Containers['containers'][string]
 
-/** A change that says nothing is none: then there is nothing to review. */
+/** Drops an empty change, so that it does not enable the review. */
 function withContainer(operation: Containers, name: string, change: ContainerChange): Containers {
   const others = Object.fromEntries(Object.entries(operation.containers).filter(([each]) => each !== name))
   const isEmpty = Object.keys(change).length === 0

@@ -3,7 +3,7 @@ import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import { propagations } from './propagations.ts'
 
-/** Which objects one request deletes, and how; the review counts them. */
+/** Sets the selectors and options of a deletecollection request. */
 export function DeleteCollectionForm({
   asked,
   operation,

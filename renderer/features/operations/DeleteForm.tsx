@@ -12,7 +12,7 @@ const preconditions = [
   { id: 'none', label: 'None', detail: 'Deletes the object even if it was changed or recreated.' },
 ] as const
 
-/** How objects are deleted, and what goes with them. */
+/** Sets the deletion options and previews the dependents that will be deleted. */
 export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: FormProps<'delete'>) {
   return (
     <>

@@ -3,7 +3,7 @@ import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import styles from './Operations.module.css'
 
-/** How a node is emptied. What moves and what does not is for the plan to say. */
+/** Sets the drain options. The review lists the affected Pods. */
 export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProps<'drain'>) {
   return (
     <>

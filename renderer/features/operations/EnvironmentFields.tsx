@@ -9,12 +9,12 @@ type Changes = Readonly<Record<string, string | null>>
 
 export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
   readonly container: unknown
-  /** `null` removes. */
+  /** A null value removes the variable. */
   readonly changes: Changes
   readonly onChange: (changes: Record<string, string | null>) => void
 }
 
-/** The environment of a container: values are edited, sources of values are shown and kept. */
+/** Edits a container's environment variables. `valueFrom` references are shown and preserved. */
 export function EnvironmentFields({ container, changes, onChange, onProblem }: EnvironmentFieldsProps) {
   const there = listAt(container, 'env')
   const known = there.map(each => textAt(each, 'name'))
@@ -56,9 +56,9 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
 
 interface VariableProps {
   readonly name: string
-  /** As it is there; undefined for a new one. */
+  /** The existing `env` entry, or undefined for a new variable. */
   readonly variable: unknown
-  /** What it becomes; null: it goes; undefined: it stays. */
+  /** The new value. Null removes the variable, and undefined leaves it unchanged. */
   readonly changed: string | null | undefined
   readonly onSet: (value: string, before: string | null) => void
   readonly onRemove: () => void
@@ -78,7 +78,7 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
           {visibleText(name)} <span className="hint-text">{visibleText(source)}</span>
         </span>
       ) : before !== null && /[\r\n]/.test(before) ? (
-        // A field of one line would drop the line ends.
+        // A single-line input would drop the line breaks.
         <label className={styles.name}>
           {name}
           <textarea

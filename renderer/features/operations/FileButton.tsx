@@ -3,14 +3,14 @@ import { Button } from '#renderer/components/ui/index.ts'
 import { type KeyBytes, mostBytes } from './keyBytes.ts'
 
 export interface FileButtonProps {
-  /** Of the field for the file, which is not seen. */
+  /** The accessible name of the hidden file input. */
   readonly label: string
   readonly children: ReactNode
   readonly onFile: (bytes: KeyBytes, name: string) => void
   readonly onFailure: (message: string | null) => void
 }
 
-/** Asks for a file and gives its bytes as they are. */
+/** A button that opens a file picker and reads the file's raw bytes. */
 export function FileButton({ label, children, onFile, onFailure }: FileButtonProps) {
   const field = useRef<HTMLInputElement>(null)
   const read = async (file: File) => {
@@ -36,7 +36,7 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
         aria-label={label}
         onChange={({ target }) => {
           const [file] = target.files ?? []
-          // Or the same file could not be chosen again.
+          // Reset the input, so that the same file can be selected again.
           target.value = ''
           if (file !== undefined) void read(file)
         }}

@@ -15,17 +15,17 @@ import styles from './Operations.module.css'
 export interface KeyPanelProps {
   readonly place: KeyPlace
   readonly line: KeyLine
-  /** The value it is to have; null where it keeps what it has, or goes. */
+  /** The pending value. Null if the key is unchanged or removed. */
   readonly own: KeyBytes | null
   readonly nameProblem: (key: string) => string | null
   readonly onSet: (bytes: KeyBytes | null) => void
-  /** What the server has was read. */
+  /** Called when the key's current value has been loaded from the server. */
   readonly onRead: (bytes: KeyBytes) => void
   readonly onTakeBack: () => void
   readonly onRename: (to: string, bytes: KeyBytes) => void
 }
 
-/** One key: its value on the reader's wish, and what can be done with it. */
+/** The editor and actions for one key. The value is loaded only on demand. */
 export function KeyPanel({
   place,
   line,
@@ -127,7 +127,6 @@ export function KeyPanel({
   )
 }
 
-/** How much of a binary value is shown, in bytes. */
 const mostHex = 4096
 
 interface KeyTextProps {
@@ -141,7 +140,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
   if (text === null)
     return (
       <>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must scroll by keyboard */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
         <pre className={keyStyles.hex} tabIndex={0}>
           {hexDump(bytes.subarray(0, mostHex))}
         </pre>
@@ -160,7 +159,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
         className={styles.text}
         value={plainLineEnds(text)}
         spellCheck={false}
-        // biome-ignore lint/a11y/noAutofocus: the value was asked for by a button
+        // biome-ignore lint/a11y/noAutofocus: the user has just opened this editor
         autoFocus
         onChange={({ target }) => onSet(new TextEncoder().encode(keepLineEnds(text, target.value)))}
       />

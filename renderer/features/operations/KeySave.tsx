@@ -5,7 +5,7 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import styles from './Operations.module.css'
 
-/** The folder that was chosen last, for as long as the page. */
+/** Remembered until the page is reloaded. */
 let lastFolder = '~/'
 
 export interface KeyPlace {
@@ -14,7 +14,7 @@ export interface KeyPlace {
   readonly key: string
 }
 
-/** Writes the value that the server has into a file, byte for byte. */
+/** Saves a key's stored value to a file, byte for byte. */
 export function KeySave({ place, onClose }: { readonly place: KeyPlace; readonly onClose: () => void }) {
   const [folder, setFolder] = useState(lastFolder)
   const [saved, setSaved] = useState('')

@@ -11,10 +11,10 @@ import type { KeyBytes } from './keyBytes.ts'
 import { type KeyChanges, type KeyLine, keyLines, renamed, withChange, withoutChange } from './keyEdits.ts'
 import styles from './Operations.module.css'
 
-/** From this many keys on, a filter helps. */
+/** The filter is shown above this number of keys. */
 const manyKeys = 10
 
-/** The keys of a ConfigMap or Secret. Values are read one by one, on the reader's wish. */
+/** Edits the keys of a ConfigMap or Secret. Each value is loaded only on demand. */
 export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
   const [ref] = asked.targets
   const { value, error, again } = useCall(
@@ -72,7 +72,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
       </p>
       {line !== undefined && (
         <KeyPanel
-          // What is shown of one value must not stand under the name of another.
+          // Remount for each key, so that one key's value never appears under another's name.
           key={line.key}
           place={{ context: asked.context, ref, key: line.key }}
           line={line}

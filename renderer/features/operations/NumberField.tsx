@@ -6,7 +6,7 @@ export interface NumberFieldProps {
   readonly value: number
   readonly least: number
   readonly most: number
-  /** What `least` stands for, where it is no amount: then an empty field says so. */
+  /** If set, `min` means "unset" and is shown as an empty field with this placeholder. */
   readonly unset?: string
   readonly description?: string
   readonly autoFocus?: boolean
@@ -15,11 +15,11 @@ export interface NumberFieldProps {
   readonly onSubmit?: () => void
 }
 
-/** A whole number within bounds. What is typed stays as it is, and is handed on once it is one. */
+/** An integer input with bounds. It keeps the text as typed and calls `onChange` only with valid values. */
 export function NumberField({ value, least, most, unset, onChange, onProblem, ...rest }: NumberFieldProps) {
   const [text, setText] = useState(unset !== undefined && value === least ? '' : String(value))
   const field = useRef<HTMLInputElement>(null)
-  // What is typed takes the place of the number: 4 after 2 is not 24.
+  // Select the initial value, so that typing replaces it.
   useEffect(() => field.current?.setSelectionRange(0, field.current.value.length), [])
   const meant = (typed: string) => typed.trim() || (unset === undefined ? '' : String(least))
   const problemOf = (typed: string) =>

@@ -24,7 +24,7 @@ export interface OperationDialogProps {
   readonly onClose: () => void
 }
 
-/** Asks what an operation needs to know; the plan of it goes to the review. */
+/** Collects an operation's options and opens the resulting plan for review. */
 export function OperationDialog({ asked, onClose }: OperationDialogProps) {
   const [first] = asked.targets
   const { value, error } = useStream(
@@ -145,10 +145,10 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
   )
 }
 
-/** Forms in which more is written than is quickly written again. */
+/** Forms whose input would be tedious to enter again. */
 const laborious: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
 
-/** Escape and a click beside the dialog come by accident: they lose no work. */
+/** Guards against losing edits through an accidental Escape or outside click. */
 function useDismissal(operation: Operation, onClose: () => void) {
   const first = useRef(operation).current
   const [askedAt, setAskedAt] = useState<Operation | null>(null)
@@ -157,8 +157,8 @@ function useDismissal(operation: Operation, onClose: () => void) {
 }
 
 /**
- * Makes the plan and hands it to the review; what is under way ends with the dialog. A review that is left without
- * sending leads back to the form, with all that was put into it.
+ * Requests a plan and opens it for review. Closing the dialog aborts the request. Canceling the review
+ * returns to the form with its input intact.
  */
 function usePlanning(asked: OperationQuestion, onClose: () => void) {
   const [isPlanning, setIsPlanning] = useState(false)
@@ -175,7 +175,7 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
   }, [isSent])
   useEffect(() => {
     if (!isAway) return
-    // The keys that lead to the review send from it: held down, they must not do both.
+    // The same shortcut opens and submits the review, so ignore key repeats.
     const hold = (event: globalThis.KeyboardEvent) =>
       event.repeat && event.key === 'Enter' && event.stopPropagation()
     window.addEventListener('keydown', hold, true)

@@ -17,7 +17,7 @@ import {
 } from './SmallForms.tsx'
 import { TaintsForm } from './TaintsForm.tsx'
 
-/** The fields of an operation. */
+/** Renders the form for an operation type. */
 export function OperationForm({ operation, ...rest }: FormProps) {
   switch (operation.type) {
     case 'scale':

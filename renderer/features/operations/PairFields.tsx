@@ -10,7 +10,7 @@ export interface Pair {
 
 export const emptyPair: Pair = { key: '', value: '' }
 
-/** A pair that is being typed. No review leaves it out: there is none until it is in the list or wiped. */
+/** Tracks a key-value pair being entered. Blocks the review until the pair is added or cleared. */
 export function usePair(field: string, onProblem: FormProps['onProblem']) {
   const [pair, setPair] = useState(emptyPair)
   const change = (next: Pair) => {
@@ -20,7 +20,7 @@ export function usePair(field: string, onProblem: FormProps['onProblem']) {
   return [pair, change] as const
 }
 
-/** What is wrong with a pair; values of annotations may be anything. */
+/** Validates a pair. Set `allowsAnyValue` for annotations. */
 export function pairProblems({ key, value }: Pair, isFreeValue = false) {
   return { key: pairKeyProblem(key), value: isFreeValue ? null : labelValueProblem(value) }
 }

@@ -4,7 +4,7 @@ import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 import { emptyPair, PairFields, pairProblems, usePair } from './PairFields.tsx'
 
-/** Labels or annotations: of one object as they are, of several what is added, replaced and removed. */
+/** Edits labels or annotations. For multiple objects, only the pending changes are listed. */
 export function PairsForm({
   object,
   asked,

@@ -7,7 +7,7 @@ import { at, isMapping, type KubeObject, visibleText } from '#shared/kube/index.
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
-/** The revisions that a workload can go back to. */
+/** Selects the revision to roll back to. */
 export function RevisionsForm({ asked, object, operation, onChange }: FormProps<'rollBack'>) {
   const [ref] = asked.targets
   const { value, error, again } = useCall(
@@ -59,7 +59,7 @@ interface TemplateDifferenceProps {
   readonly revision: { readonly revision: number; readonly template: Readonly<Record<string, unknown>> }
 }
 
-/** What rolling back changes in the pod template. */
+/** Shows how the rollback changes the Pod template. */
 function TemplateDifference({ object, revision: { revision, template } }: TemplateDifferenceProps) {
   const present = object === null ? undefined : at(object, 'spec', 'template')
   const rows = useMemo(

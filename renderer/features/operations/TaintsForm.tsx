@@ -9,7 +9,7 @@ const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
 type Effect = (typeof effects)[number]
 const effectOf = (text: string): Effect => effects.find(each => each === text) ?? 'NoSchedule'
 
-/** Taints of nodes: those there are, for one node; what is set and removed, for several. */
+/** Edits node taints. For multiple nodes, only the pending changes are listed. */
 export function TaintsForm({ object, asked, operation, onChange, onProblem }: FormProps<'taints'>) {
   const { set, remove } = operation
   const isBulk = asked.targets.length > 1
@@ -80,7 +80,7 @@ export function TaintsForm({ object, asked, operation, onChange, onProblem }: Fo
 }
 
 interface AddTaintProps extends Pick<FormProps, 'onProblem'> {
-  /** Where the taints that are there cannot be listed. */
+  /** Set only for multiple nodes, whose existing taints are not listed. */
   readonly onRemove: ((taint: { key: string; effect: Effect }) => void) | null
   readonly onAdd: (taint: { key: string; value: string; effect: Effect }) => void
 }

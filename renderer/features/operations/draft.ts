@@ -1,7 +1,7 @@
 import type { Operation, OperationType } from '#shared/ipc/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 
-/** Operations with nothing to choose: they go to their review at once. */
+/** Operations without options, which go straight to the review. */
 export const plainTypes: ReadonlySet<OperationType> = new Set([
   'restart',
   'pause',
@@ -12,7 +12,7 @@ export const plainTypes: ReadonlySet<OperationType> = new Set([
   'unsuspend',
 ])
 
-/** What a dialog starts from. `object` is the first target as it is now, null where it cannot be read. */
+/** Returns a form's initial values. `object` is the first target, or null if it could not be loaded. */
 export function initialOperation(type: OperationType, object: KubeObject | null): Operation {
   switch (type) {
     case 'scale':
@@ -71,7 +71,7 @@ const labelValue = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/
 const prefix = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
 const dataKey = /^[-._a-zA-Z0-9]{1,253}$/
 
-/** Why the server would refuse a key of labels, annotations or taints (IsQualifiedName); null when it is good. */
+/** Validates a label, annotation or taint key (IsQualifiedName). Returns an error message or null. */
 export function pairKeyProblem(key: string): string | null {
   const [name = '', domain, ...more] = key.split('/').reverse()
   const isGood =
@@ -83,21 +83,21 @@ export function pairKeyProblem(key: string): string | null {
     : 'A key can have up to 63 letters, digits, “-”, “_” or “.”. It must start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
 }
 
-/** Why the server would refuse a label's value (IsValidLabelValue); null when it is good, as empty is. */
+/** Validates a label value (IsValidLabelValue). Returns an error message or null. */
 export function labelValueProblem(value: string): string | null {
   return labelValue.test(value)
     ? null
     : 'A value can have up to 63 letters, digits, “-”, “_” or “.”. Unless it is empty, it must start and end with a letter or digit.'
 }
 
-/** Why the server would refuse a key of a ConfigMap or Secret (IsConfigMapKey); null when it is good. */
+/** Validates a ConfigMap or Secret key (IsConfigMapKey). Returns an error message or null. */
 export function dataKeyProblem(key: string): string | null {
   return dataKey.test(key) && key !== '.' && !key.startsWith('..')
     ? null
     : 'A key can have up to 253 letters, digits, “-”, “_” or “.”. It must not be “.” or start with “..”.'
 }
 
-/** What still has to be chosen before a plan can be made; null when nothing. */
+/** Describes the input that is still required, or returns null if the operation is complete. */
 export function missingOf(operation: Operation): string | null {
   switch (operation.type) {
     case 'labels':

@@ -2,14 +2,14 @@ import type { OperationQuestion } from '#renderer/components/panels/operationQue
 import type { Operation } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-/** What the fields of every operation are given. */
+/** Props shared by all operation forms. */
 export interface FormProps<Type extends Operation['type'] = Operation['type']> {
   readonly asked: OperationQuestion
-  /** The first target as it is now; null where it cannot be read. */
+  /** The current state of the first target, or null if it could not be loaded. */
   readonly object: KubeObject | null
   readonly operation: Extract<Operation, { readonly type: Type }>
   readonly onChange: (operation: Operation) => void
-  /** What is wrong with what was typed into a field; null for nothing. */
+  /** Reports a field's validation error, or null to clear it. */
   readonly onProblem: (field: string, problem: string | null) => void
   readonly onSubmit: () => void
 }

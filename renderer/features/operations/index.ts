@@ -1,5 +1,5 @@
 /**
- * The dialogs of operations: each asks what has to be chosen and hands the plan that main makes of it
- * to the review, from where alone it is sent.
+ * Dialogs for operations such as scale, drain and delete. Each collects options and opens a plan for review.
+ * Only the review sends changes to the cluster.
  */
 export { OperationDialog } from './OperationDialog.tsx'

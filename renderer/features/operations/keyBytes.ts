@@ -1,4 +1,4 @@
 export type KeyBytes = Uint8Array<ArrayBuffer>
 
-/** Bytes of all values of one object together, at most. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
+/** The maximum total size of an object's values. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
 export const mostBytes = 1024 * 1024

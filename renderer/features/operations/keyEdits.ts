@@ -4,16 +4,16 @@ import type { KeyBytes } from './keyBytes.ts'
 
 export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
 
-/** A key as the list shows it. */
+/** A row in the key list. */
 export interface KeyLine {
   readonly key: string
   readonly bytes: number
-  /** `kept`: as it is on the server. */
+  /** `kept` means unchanged. */
   readonly state: 'kept' | 'changed' | 'added' | 'removed'
   readonly form: KeyValue['form'] | null
 }
 
-/** What is there and what becomes of it, in the order of the names. */
+/** Merges the existing keys with the pending changes, sorted by key. */
 export function keyLines(there: readonly KeyValue[], changes: KeyChanges): readonly KeyLine[] {
   const known = new Map(there.map(each => [each.key, each]))
   return [...new Set([...known.keys(), ...Object.keys(changes)])].sort().map(key => {
@@ -30,17 +30,17 @@ export function keyLines(there: readonly KeyValue[], changes: KeyChanges): reado
   })
 }
 
-/** The changes with one more: bytes to set, `null` to remove. */
+/** Records a new value for a key. Null removes the key. */
 export function withChange(changes: KeyChanges, key: string, bytes: KeyBytes | null): KeyChanges {
   return { ...changes, [key]: bytes }
 }
 
-/** The changes without that of a key. */
+/** Discards a key's pending change. */
 export function withoutChange(changes: KeyChanges, key: string): KeyChanges {
   return Object.fromEntries(Object.entries(changes).filter(([each]) => each !== key))
 }
 
-/** The value moves to another name; `isThere`: the server has the old one, which is then removed. */
+/** Moves a value to a new key. If the old key exists on the server, it is marked for removal. */
 export function renamed(
   changes: KeyChanges,
   { from, to, bytes, isThere }: { from: string; to: string; bytes: KeyBytes; isThere: boolean },

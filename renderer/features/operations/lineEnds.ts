@@ -1,13 +1,13 @@
 const lineEnd = /\r\n|\r|\n/g
 
-/** Text as a text area has it: one kind of line end. */
+/** Converts all line endings to LF, as a textarea does. */
 export function plainLineEnds(text: string): string {
   return text.replace(lineEnd, '\n')
 }
 
 /**
- * What a text became by an edit in a text area, which knows one kind of line end: those before and after the
- * edited part stay as they were, new ones are of the kind that is there most.
+ * Restores line endings after a textarea edit. Endings outside the edited range are preserved, and new lines
+ * use the most common ending.
  */
 export function keepLineEnds(before: string, edited: string): string {
   const ends = before.match(lineEnd) ?? []

@@ -1,4 +1,4 @@
-/** What becomes of the objects that a deleted one owns. */
+/** The `propagationPolicy` options for a deletion. */
 export const propagations = [
   { id: 'Background', label: 'Background', detail: 'Deletes the owner first, then its dependents.' },
   { id: 'Foreground', label: 'Foreground', detail: 'Deletes the dependents first, then the owner.' },

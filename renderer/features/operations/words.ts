@@ -30,7 +30,7 @@ const verbs: Readonly<Record<OperationType, string>> = {
   removeFinalizers: 'Remove finalizers from',
 }
 
-/** `Scale web`, `Delete 3 pods`. */
+/** Returns a dialog title such as `Scale web` or `Delete 3 pods`. */
 export function titleOf({ type, targets }: OperationQuestion): string {
   const [first] = targets
   if (type === 'deleteCollection')

@@ -43,7 +43,7 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
           <tbody>
             {all.map((certificate, index) => (
               <CertificateLine
-                // biome-ignore lint/suspicious/noArrayIndexKey: one object may hold several equal ones
+                // biome-ignore lint/suspicious/noArrayIndexKey: an object can contain duplicate certificates
                 key={`${certificate.place} ${certificate.name} ${certificate.ref?.namespace} ${index}`}
                 context={context}
                 certificate={certificate}

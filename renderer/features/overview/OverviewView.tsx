@@ -14,7 +14,7 @@ import { ProblemsCard } from './ProblemsCard.tsx'
 import { ServerCard } from './ServerCard.tsx'
 import { WorkloadsCard } from './WorkloadsCard.tsx'
 
-/** Capacity needs a watch of whole Pods. In larger clusters it is shown only on the Usage tab. */
+/** Capacity requires watching full Pod objects. In larger clusters it is shown only on the Usage tab. */
 const maxPodsForCapacity = 5000
 
 /** The landing page of a context: problems first, then capacity and inventory. */

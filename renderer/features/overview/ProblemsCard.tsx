@@ -22,7 +22,7 @@ interface ProblemsCardProps {
 
 const initialRows = 10
 
-/** Everything that is wrong in the cluster, by root cause, the worst first. */
+/** Lists the cluster's problems by root cause, most severe first. */
 export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
   const [showsAll, setShowsAll] = useState(false)
   const { problems = [], total: count = 0, risks = 0, unreadable: gaps = [] } = report ?? {}

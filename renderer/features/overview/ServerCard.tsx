@@ -19,7 +19,7 @@ export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPla
   )
 }
 
-/** In place of a server, which a dump is not: when it was taken, as far as it tells. */
+/** A snapshot has no API server, so show its approximate capture time instead. */
 function DumpCard({
   server,
   takenAt,

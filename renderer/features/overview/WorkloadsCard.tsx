@@ -5,7 +5,7 @@ import { type ContextId, isEqual } from '#shared/kube/index.ts'
 import styles from './Overview.module.css'
 import { Absent, AppLink, Card, isAbsent, listOf, numberText, Tallies } from './parts.tsx'
 
-/** Workloads by state, a line for each kind. */
+/** Shows workload counts by state, with one row per kind. */
 export function WorkloadsCard({
   context,
   workloads,

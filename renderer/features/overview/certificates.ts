@@ -3,7 +3,7 @@ import type { CertificatePlace, WebhookInventory } from '#shared/ipc/index.ts'
 
 const day = 86_400_000
 
-/** The bundles of webhooks as certificates: of each the one that lasts longest, equal ones of an object once. */
+/** Returns the latest-expiring certificate of each webhook CA bundle, deduplicated per configuration. */
 export function authorityCertificates(webhooks: WebhookInventory | null): readonly CertificatePlace[] {
   const found = new Map<string, CertificatePlace>()
   for (const { ref, bundle } of webhooks?.webhooks ?? []) {

@@ -14,16 +14,16 @@ export function numberText(value: number): string {
 
 export interface CardProps {
   readonly title: string
-  /** Behind the title. */
+  /** Shown after the title. */
   readonly aside?: ReactNode
-  /** The kinds it stands on: what one of them lacks is said in the head. */
+  /** The card's data sources. The header shows whether they are loading, stale or incomplete. */
   readonly sources?: readonly OverviewSource[]
   /** Shown at the end of the heading line. */
   readonly status?: ReactNode
   readonly children: ReactNode
 }
 
-/** A framed part of the page with a heading, and in its head how its figures are doing. */
+/** An Overview card with a title and a data status indicator. */
 export function Card({ title, aside, sources = [], status, children }: CardProps) {
   const id = useId()
   return (
@@ -77,7 +77,7 @@ function progressText(loading: readonly OverviewSource[]): string {
     : `${numberText(received)} loaded`
 }
 
-/** A link within the app: opened by the browser's own means with a modifier, else without a reload. */
+/** An in-app link. Clicks with a modifier key use the browser's default behavior. */
 export function AppLink({
   to,
   children,
@@ -102,7 +102,7 @@ export function AppLink({
   )
 }
 
-/** The address of the list that shows exactly the objects behind a number; null where there is none. */
+/** Returns the URL of the list of objects behind a count, or null if the kind has no list. */
 export function listOf(
   context: ContextId,
   { resource, namespaces }: OverviewSource,
@@ -111,7 +111,7 @@ export function listOf(
   return resource === null ? null : addressOf.list(context, resource, { namespaces, ...query })
 }
 
-/** How many objects are in a state, with the way to them. */
+/** A state count that links to the matching objects. */
 export function TallyLink({
   context,
   source,
@@ -129,7 +129,7 @@ export function TallyLink({
   )
 }
 
-/** A number with its state; a link where there is an address. */
+/** A count with its state label. Renders a link if `to` is set. */
 export function TallyTag({
   to,
   tally,
@@ -173,7 +173,7 @@ export function Tallies({
   )
 }
 
-/** What stands in place of figures that are not there: denied, not served, being read. */
+/** Explains why a source has no data: it is forbidden, not served or still loading. */
 export function Absent({ source, what }: { readonly source: OverviewSource; readonly what: string }) {
   switch (source.state) {
     case 'unreadable':

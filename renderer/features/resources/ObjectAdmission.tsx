@@ -22,7 +22,10 @@ function notesOf({ rows, gaps, total }: ViolationsView): readonly string[] {
   ]
 }
 
-/** An object's violations, and what acts on a workload's Pods. Never says "no violations", because the object may be unchecked. */
+/**
+ * Shows an object's violations and the policies that apply to a workload's Pods. It never reports "no
+ * violations", because the object may not have been checked.
+ */
 export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNode {
   const { PodAdmission } = use(AdmissionSlot)
   const { namespace, name } = objectRef

@@ -1,17 +1,16 @@
 import { Button, Icon, Menu, type MenuEntry } from '#renderer/components/ui/index.ts'
 import type { OperationAction } from './operationActions.ts'
 
-/** Operations on what is in front: the first few as buttons, the others in a menu. */
+/** Shows the first few operations as buttons and the rest in a menu. */
 export function OperationButtons({
   actions,
   most,
 }: {
   readonly actions: readonly OperationAction[]
-  /** Buttons at most. */
   readonly most: number
 }) {
   if (actions.length === 0) return null
-  // Deleting never stands where a hasty press could meet it.
+  // Delete always goes in the menu, to prevent accidental clicks.
   const first = actions.filter(({ id }) => id !== 'delete').slice(0, most)
   const others = actions.filter(action => !first.includes(action))
   return (
@@ -36,7 +35,7 @@ export function OperationButtons({
   )
 }
 
-/** Operations as lines of a menu, under the reason where they are refused. */
+/** Converts operations to menu entries. If they are disabled, the first entry gives the reason. */
 export function operationEntries(actions: readonly OperationAction[]): readonly MenuEntry[] {
   const why = actions[0]?.refusal ?? null
   return [

@@ -1,19 +1,19 @@
 import { create } from 'zustand'
 import type { Liveness } from '#renderer/components/table/index.ts'
 
-/** What an open list tells the frame around it. */
+/** The statistics that an open list publishes to the app shell. */
 export interface ListFacts {
   readonly matching: number
   readonly total: number
   readonly changesPerSecond: number
-  /** Contexts that stand in the list. */
+  /** The number of contexts in the list. */
   readonly contexts: number
   readonly liveness: Liveness
 }
 
 const facts = create<{ readonly lists: Readonly<Record<string, ListFacts>> }>()(() => ({ lists: {} }))
 
-/** Key of a list: its context and its kind without the version. */
+/** Identifies a list by context and unversioned kind. */
 export function listKey(context: string, kind: string): string {
   return `${context}\n${kind}`
 }
@@ -25,7 +25,7 @@ export function tellListFacts(key: string, value: ListFacts | null): void {
   })
 }
 
-/** Facts of a list that is open somewhere, else null. */
+/** Returns a list's statistics, or null if the list is not open. */
 export function useListFacts(key: string): ListFacts | null {
   return facts(state => (Object.hasOwn(state.lists, key) ? (state.lists[key] ?? null) : null))
 }

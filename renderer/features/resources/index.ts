@@ -1,7 +1,6 @@
 /**
- * Resources of any kind: the live list, the grouping of kinds for the navigation, and what an
- * open list tells the frame (counts, rate of change, liveness). The object page has its own
- * folder beside, which the frame loads when it is opened.
+ * The live resource list, its statistics, and the grouping of kinds in the navigation. The object page is
+ * loaded lazily and is not exported here.
  */
 export { AdmissionSlot } from './admissionSlot.ts'
 export { type ListFacts, listKey, useListFacts } from './facts.ts'

@@ -7,12 +7,11 @@ export interface KindGroup {
   readonly kinds: readonly ResourceInfo[]
 }
 
-/** `apps/deployments`, `/pods`: a kind without its version, as settings keep it. */
+/** Returns the unversioned key used in the settings, such as `apps/deployments` or `/pods`. */
 export function kindKey({ group, resource }: { readonly group: string; readonly resource: string }): string {
   return `${group}/${resource}`
 }
 
-/** True for what can be shown as a list. */
 function isListable(kind: ResourceInfo): boolean {
   return kind.verbs.includes('list')
 }
@@ -33,7 +32,7 @@ export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGro
     .filter(({ kinds }) => kinds.length > 0)
 }
 
-/** Each kind once: in the version the server prefers, else the first one that serves it. */
+/** Returns each listable kind once, in its preferred version if it has one. */
 export function preferredKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const kinds = new Map<string, ResourceInfo>()
   for (const kind of resources) {
@@ -48,7 +47,7 @@ function byPlace(a: ResourceInfo, b: ResourceInfo): number {
   return kindInfo(a).navOrder - kindInfo(b).navOrder || (a.kind < b.kind ? -1 : 1)
 }
 
-/** Whether a kind is found by a text: part of its plural, kind or group, or a short name. */
+/** Matches a search text against a kind's plural, name, group and short names. */
 export function kindMatches(kind: ResourceInfo, text: string): boolean {
   const wanted = text.trim().toLowerCase()
   return (

@@ -13,15 +13,15 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 
-/** Something that can be done to objects of one kind. */
+/** An operation offered for objects of one kind. */
 export interface OperationAction {
   readonly id: OperationType
   readonly label: string
   readonly aliases: readonly string[]
   readonly keys?: string
-  /** Why it cannot be done in this context; null when it can. */
+  /** Why the operation is unavailable in this context, or null. */
   readonly refusal: string | null
-  /** Opens its dialog, or says why not. */
+  /** Opens the dialog, or announces why the operation is unavailable. */
   readonly run: () => void
 }
 
@@ -45,7 +45,7 @@ const oneAtATime: ReadonlySet<OperationType> = new Set([
   'containers',
 ])
 
-/** What a kind offers for these objects, the usual first; empty while discovery is not read. */
+/** Returns the operations for the targets, most common first. Empty until discovery has loaded. */
 export function operationActions(
   context: ContextId,
   targets: readonly ObjectRef[],
@@ -91,7 +91,7 @@ export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
   ])
 }
 
-/** The kind as discovery has it; null when it is not read or not served. */
+/** Finds a resource in discovery. Returns null if it is not served or discovery has not loaded. */
 export function kindOf(
   resources: readonly ResourceInfo[] | undefined,
   { group, version, resource }: Resource,
@@ -102,7 +102,7 @@ export function kindOf(
   )
 }
 
-/** Why nothing is written in a context; null where it can be. */
+/** Returns why a context cannot be modified, or null if it can. */
 export function writeRefusal(entry: ContextEntry | null): string | null {
   if (entry === null) return 'The context no longer exists.'
   if (entry.origin === 'snapshot') return 'Snapshots are read-only.'

@@ -13,20 +13,20 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import { resourceInfo, type StreamActionId } from '#shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 
-/** Something that leads into the running containers behind an object. */
+/** An action on an object's running containers, such as logs or a shell. */
 export interface StreamAction {
   readonly id: StreamActionId
-  /** On a button or in a menu of the object. */
+  /** The text for the object's buttons and menus. */
   readonly label: string
-  /** Where the object is not in sight, e.g. `Shell in web-0`. */
+  /** A standalone title that includes the object's name, e.g. `Shell in web-0`. */
   readonly title: string
   readonly aliases: readonly string[]
   readonly keys?: string
   readonly action?: ActionId
-  /** Why it cannot be done in this context; null when it can. */
+  /** Why the action is unavailable in this context, or null. */
   readonly refusal: string | null
   readonly isDisabled: boolean
-  /** Does it, or says why not. */
+  /** Runs the action, or announces why it is unavailable. */
   readonly run: () => void
 }
 
@@ -35,7 +35,7 @@ export function hasLogs(resource: Resource): boolean {
   return idsOf(resource).includes('logs')
 }
 
-/** What can be done with an object of a kind, the usual first; none for most kinds. */
+/** Returns the actions for an object, most common first. Most kinds have none. */
 export function streamActions(
   context: ContextId,
   ref: ObjectRef,
@@ -44,7 +44,7 @@ export function streamActions(
   const isNode = ref.resource.resource === 'nodes'
   return idsOf(ref.resource).map(id => {
     const { label, title, aliases, keys, action, run } = words[id]
-    // Logs of the sample and of dumps are data too, and reading them changes nothing anywhere.
+    // Logs are read-only, and are also available in snapshots and the sample cluster.
     const refusal = id === 'logs' ? null : streamRefusal(entry)
     const isData = entry !== null && entry.origin !== 'kubeconfig'
     return {
@@ -55,13 +55,13 @@ export function streamActions(
       ...(keys === undefined || action === undefined ? {} : { keys, action }),
       refusal,
       isDisabled: refusal !== null,
-      // The dialogs say themselves that a context is protected.
+      // For a read-only context, the dialog itself shows the reason.
       run: () => (refusal !== null && isData ? announce(refusal) : run(context, ref)),
     }
   })
 }
 
-/** Those that make sense at all where the context is: a dump and the sample run nothing. */
+/** Hides unavailable actions for snapshots and the sample cluster, which run no containers. */
 export function offeredActions(
   actions: readonly StreamAction[],
   entry: ContextEntry | null,

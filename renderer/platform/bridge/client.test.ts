@@ -4,7 +4,7 @@ import { EngineClient } from './client.ts'
 import type { Painter } from './paint.ts'
 import type { Transport, TransportEvents } from './transport.ts'
 
-/** An engine's end held by the test, and time that moves when the test says so. */
+/** Creates a client with a fake transport, paint scheduler and clock. */
 function setUp() {
   const requests: Request[] = []
   const decoder = new FrameDecoder()

@@ -19,30 +19,30 @@ import type { Transport } from './transport.ts'
 export type EngineConnection =
   | { readonly status: 'connecting' }
   | { readonly status: 'ready' }
-  /** `since`: milliseconds since the epoch at which the connection was lost. */
+  /** `since` is the time of the disconnect, in epoch milliseconds. */
   | { readonly status: 'lost'; readonly since: number }
-  /** The link was used before, was never valid, or there is none: the page runs in neither host. */
+  /** The token is missing, invalid or already used. */
   | { readonly status: 'refused' }
 
 export interface StreamListener<Value> {
   /**
-   * @param isOutdated the value was made before the latest `update`: what it says of a window
-   * does not hold any more, what it says of single rows does.
+   * @param isOutdated true if the value predates the latest `update`. Its row window is stale, but its
+   * individual rows are still valid.
    */
   value(value: Value, isOutdated: boolean): void
-  /** The stream is over; without an error it ended well. */
+  /** Called when the stream ends. `error` is undefined if it completed normally. */
   end(error?: AppErrorBody): void
-  /** The connection was lost and the stream opened anew: nothing sent before survives in main. */
+  /** Called when the stream reopens after a reconnect. The main process keeps no earlier stream state. */
   reopened?(): void
 }
 
 export interface OpenedStream<Update> {
   /**
-   * Changes what the stream shows.
+   * Updates the stream's parameters.
    * @param changedParams the params to replace if the stream is reopened. Defaults to the update's fields.
    */
   update(update: Update, changedParams?: object): void
-  /** In the background, values come at most once a second. */
+  /** A background stream receives at most one value per second. */
   setBackground(isBackground: boolean): void
   close(): void
 }
@@ -53,7 +53,7 @@ interface StreamRecord {
   params: object
   seq: number
   isBackground: boolean
-  /** Revision that waits for its acknowledgement because the stream is in the background. */
+  /** The revision whose acknowledgment is delayed because the stream is in the background. */
   held: number | null
   timer: Timer | null
   readonly listener: StreamListener<unknown>
@@ -69,7 +69,7 @@ interface CallRecord {
 
 const backgroundPace = 1000
 
-/** The typed client of the contract on one transport. */
+/** A typed client for the IPC contract. */
 export class EngineClient {
   readonly #transportOf: () => Transport
   #transport: Transport | null = null
@@ -82,7 +82,6 @@ export class EngineClient {
   #arrived: Extract<Reply, { type: 'next' }>[] = []
   #nextId = 1
 
-  /** @param transportOf makes the transport when the client starts. */
   constructor(transportOf: () => Transport, painter: Painter, clock: Clock) {
     this.#transportOf = transportOf
     this.#painter = painter
@@ -106,7 +105,7 @@ export class EngineClient {
     })
   }
 
-  /** Streams and calls under way, for leak checks. */
+  /** The number of open streams and pending calls, for leak checks. */
   get open(): number {
     return this.#streams.size + this.#calls.size
   }
@@ -210,7 +209,7 @@ export class EngineClient {
     this.#connection.set({ status: 'lost', since: this.#clock.now() })
   }
 
-  /** @param all also those that wait for a connection, since none will come. */
+  /** @param includeUnsent also fails calls that are still waiting for a connection */
   #failCalls(all: boolean): void {
     for (const call of [...this.#calls.values()]) {
       if (!all && !call.sent) continue
@@ -261,7 +260,7 @@ export class EngineClient {
   }
 
   #end({ id, error }: Extract<Reply, { type: 'end' }>): void {
-    // What arrived before the end is applied before it.
+    // Deliver queued values before ending the stream.
     if (this.#arrived.some(reply => reply.id === id)) this.#apply()
     const stream = this.#streams.get(id)
     this.#streams.delete(id)
@@ -269,7 +268,7 @@ export class EngineClient {
     stream?.listener.end(error)
   }
 
-  /** All values that arrived since the last frame go out in one go, so that React draws once. */
+  /** Delivers all queued values in one batch, so that React renders once per frame. */
   #apply(): void {
     const arrived = this.#arrived
     this.#arrived = []

@@ -16,10 +16,13 @@ const sessionKey: KeyStore = {
   write: key => sessionStorage.setItem('gatehouse.session', key),
 }
 
-/** The client of this page's engine. It starts with `engine.start()`: by the preload script or else by the serve host's socket. */
+/**
+ * The page's backend client. `engine.start()` connects through the preload script if there is one, and
+ * otherwise over a WebSocket.
+ */
 export const engine: EngineClient = new EngineClient(transportOfPage, browserPainter, systemClock)
 
-/** Where a dropped file lies; empty in a browser, which does not tell. */
+/** Returns the path of a dropped file. Empty in a browser, which does not expose paths. */
 export function pathOfFile(file: File): string {
   return window.gatehouse?.pathOf?.(file) ?? ''
 }
@@ -37,15 +40,15 @@ function transportOfPage(): Transport {
   })
 }
 
-/** True in the desktop application, false in a browser on the serve host. */
+/** True in the desktop app and false in a browser. */
 export function isDesktop(): boolean {
   return window.gatehouse !== undefined
 }
 
-/** Takes the one-time token out of the address at once, so that it stays in no history or bookmark. */
+/** Reads the one-time token and removes it from the URL, to keep it out of history and bookmarks. */
 function takeToken(): string | null {
   const token = tokenIn(location.hash)
-  // What follows the token is where the link leads.
+  // The rest of the fragment is the route to open.
   const [place = ''] = /\/.*$/.exec(location.hash) ?? []
   if (token !== null)
     history.replaceState(null, '', `${location.pathname}${location.search}${place && `#${place}`}`)
@@ -57,8 +60,8 @@ function tokenIn(hash: string): string | null {
 }
 
 /**
- * A new link of the same port, pasted over this page's address, changes the fragment alone, and the
- * browser loads nothing. It is another engine's: everything begins anew with it.
+ * Pasting a new link with the same port changes only the fragment, so the browser does not reload. The link
+ * belongs to a new backend, so reload explicitly.
  */
 function followNewLinks(): void {
   window.addEventListener('hashchange', () => {

@@ -1,12 +1,12 @@
-/** When values are applied and when they count as painted. */
+/** Schedules callbacks around the browser's next paint. */
 export interface Painter {
-  /** Runs before the next paint, soon in a page that is hidden and paints nothing. */
+  /** Runs a callback before the next paint, or after a short delay if the page is hidden. */
   beforePaint(run: () => void): void
-  /** Called inside `beforePaint`: runs when what was changed there is on screen. */
+  /** Call from within `beforePaint`. Runs a callback after that frame has been painted. */
   afterPaint(run: () => void): void
 }
 
-/** A hidden page gets no animation frames; values must not stall there. Milliseconds. */
+/** A hidden page gets no animation frames, so a timer is the fallback. */
 const hiddenDelay = 200
 
 export const browserPainter: Painter = {

@@ -1,14 +1,14 @@
 import type { Transport } from './transport.ts'
 
-/** What the preload script offers in the desktop host. */
+/** The API that the preload script exposes in the desktop app. */
 export interface PreloadBridge {
   send(frame: string): void
   receive(listener: (frame: string) => void): () => void
-  /** Absolute path of a file that was dropped on the page; empty when it has none. */
+  /** Returns the absolute path of a dropped file, or an empty string if it has none. */
   pathOf?(file: File): string
 }
 
-/** Frames over the preload script's channel. It lasts as long as the window. */
+/** A transport over the preload script's channel. It stays connected for the lifetime of the window. */
 export function preloadTransport(bridge: PreloadBridge): Transport {
   return {
     start: events => {

@@ -1,7 +1,7 @@
 import { type Backoff, backoffDelays, type Clock } from '#shared/async/index.ts'
 import type { Transport, TransportEvents } from './transport.ts'
 
-/** The part of the browser's `WebSocket` that is used. */
+/** The subset of `WebSocket` that the transport uses. */
 export interface SocketLike {
   send(text: string): void
   close(): void
@@ -10,7 +10,7 @@ export interface SocketLike {
   onclose: ((event: { readonly code: number }) => void) | null
 }
 
-/** Keeps the session key over a reload of the page. */
+/** Persists the session key across page reloads. */
 export interface KeyStore {
   read(): string | null
   write(key: string): void
@@ -18,20 +18,20 @@ export interface KeyStore {
 
 export interface SocketOptions {
   readonly connect: () => SocketLike
-  /** One-time token of the address the page was opened with, or null. */
+  /** The one-time token from the page's URL, or null. */
   readonly token: string | null
   readonly session: KeyStore
   readonly clock: Clock
   readonly random: () => number
 }
 
-/** Close code of a server that does not know the token or the session key. */
+/** The server closes with this code if it does not recognize the token or session key. */
 const notAdmitted = 4401
 const backoff: Backoff = { initial: 250, factor: 1.7, maximum: 5000, jitter: 0.4 }
 
 /**
- * Frames over a WebSocket of the serve host. The first message shows the token, later ones the
- * session key it was exchanged for; frames flow once the server has answered.
+ * A WebSocket transport. The first connection exchanges the token for a session key, and reconnects
+ * authenticate with that key. Frames are sent only after the server has responded.
  */
 export function socketTransport(options: SocketOptions): Transport {
   return new SocketTransport(options)
@@ -90,7 +90,7 @@ class SocketTransport implements Transport {
   #closed(code: number, events: TransportEvents): void {
     this.#socket = null
     this.#admitted = false
-    // A page opened from a used link may still hold the key of its earlier connection.
+    // If the token was already used, retry with the session key from an earlier connection.
     if (code === notAdmitted && this.#token !== null && this.#options.session.read() !== null) {
       this.#token = null
       this.start(events)

@@ -1,17 +1,17 @@
-/** What a transport tells of. `frame` comes only between `ready` and `lost`. */
+/** Transport callbacks. `frame` is called only between `ready` and `lost`. */
 export interface TransportEvents {
-  /** Frames may be sent from now on. Comes again after each reconnect. */
+  /** Frames can now be sent. Called again after each reconnect. */
   ready(): void
   frame(text: string): void
-  /** The connection is gone; the transport tries again by itself. */
+  /** The connection was lost. The transport reconnects automatically. */
   lost(): void
-  /** The engine does not admit this page; nothing will be tried again. */
+  /** The backend rejected the page's credentials. The transport does not retry. */
   refused(): void
 }
 
 /** Carries text frames between this page and the engine. */
 export interface Transport {
   start(events: TransportEvents): void
-  /** Only while ready; otherwise the frame is dropped. */
+  /** Drops the frame if the transport is not ready. */
   send(frame: string): void
 }

@@ -1,4 +1,4 @@
-/** As `jsx-runtime.ts`, for builds that check more. */
+/** The development counterpart of `jsx-runtime.ts`. */
 import { Fragment, type JSX, jsxDEV as reactJsx } from 'react/jsx-dev-runtime'
 import { visibleProps } from './visibleProps.ts'
 

@@ -1,8 +1,7 @@
 /**
- * What the compiler makes of our JSX: React’s own functions, behind one rule. Text from a cluster
- * may hold characters that show as nothing and change what is read; every text and every spoken
- * attribute shows them as marks, wherever it is drawn and whoever drew it; and no text is so long
- * that laying it out stops the page.
+ * Wraps React's JSX runtime to sanitize all rendered text. Cluster data can contain invisible characters that
+ * change how text reads, so they are replaced with visible markers. Very long text is truncated, so that
+ * layout cannot freeze the page.
  */
 import { Fragment, type JSX, jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime'
 import { visibleProps } from './visibleProps.ts'

@@ -1,9 +1,6 @@
 import { hasHidden, visibleText } from '#shared/kube/index.ts'
 
-/**
- * Attributes that are read out or shown, on elements and on components that pass them on. Not
- * `value`: what is typed stays as it was typed.
- */
+/** Props that are displayed or read by screen readers. `value` is excluded to preserve user input. */
 const shown = [
   'title',
   'aria-label',
@@ -16,11 +13,11 @@ const shown = [
 ] as const
 
 /**
- * Most characters of one text: laying out a megabyte without a break stops the page for half a
- * minute. What is left out is said, and stands in the YAML, which draws only what is in sight.
+ * Laying out a megabyte of unbroken text freezes the page for half a minute. The YAML view is virtualized, so
+ * it still shows the full text.
  */
 const mostText = 50_000
-/** Most characters of what is read out or shown on hovering. */
+/** The limit for tooltips and screen reader text. */
 const mostShown = 2000
 
 function drawn(text: string, most: number): string {
@@ -29,7 +26,9 @@ function drawn(text: string, most: number): string {
   return `${visibleText(text.slice(0, most))}⟨${rest} more characters⟩`
 }
 
-/** The same properties with hidden characters marked and endless texts cut; itself when there are none. */
+/**
+ * Marks invisible characters and truncates long text in props. Returns the same object if nothing changes.
+ */
 export function visibleProps(props: unknown): unknown {
   if (typeof props !== 'object' || props === null) return props
   const given = props as Readonly<Record<string, unknown>>
@@ -50,7 +49,7 @@ export function visibleProps(props: unknown): unknown {
   return changed ?? props
 }
 
-/** Children with the hidden characters of their texts marked; elements have had theirs marked before. */
+/** Sanitizes string children. Child elements were already sanitized when they were created. */
 function visibleChildren(children: unknown): unknown {
   if (typeof children === 'string') return drawn(children, mostText)
   if (!Array.isArray(children)) return children

@@ -2,12 +2,12 @@ import { currentSettings } from '#renderer/platform/live/index.ts'
 import { hasMod, type KeyPress, shortcutKey } from './keyEvents.ts'
 import { type ActionId, type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
 
-/** Keys by action, in place of those it comes with: the settings' own form. */
+/** The user's key overrides by action ID, as stored in the settings. */
 export type ChosenKeys = Readonly<Record<string, readonly Chord[]>>
 
 const all = shortcutGroups.flatMap(group => group.shortcuts)
 
-/** The keys of an action as they are now. */
+/** Returns an action's keys with overrides applied. */
 export function keysOf({ id, keys }: Shortcut, chosen: ChosenKeys): readonly Chord[] {
   return id !== null && Object.hasOwn(chosen, id) ? (chosen[id] ?? keys) : keys
 }
@@ -49,7 +49,7 @@ export function shownKeysOf(chosen: ChosenKeys): ReadonlyMap<Chord, Chord> {
   )
 }
 
-/** The action that has a key already; null when it is free for `id`. */
+/** Returns the other shortcut that already uses a chord, or null if the chord is available. */
 export function holderOf(chord: Chord, id: string, chosen: ChosenKeys): Shortcut | null {
   return all.find(other => other.id !== id && keysOf(other, chosen).some(key => covers(key, chord))) ?? null
 }
@@ -63,7 +63,7 @@ function covers(key: Chord, chord: Chord): boolean {
   return chord.startsWith(prefix) && /^\d$/.test(digit) && digit >= first && digit <= last
 }
 
-/** Chords that browsers and systems keep to themselves: they would never arrive. */
+/** Browsers and operating systems intercept these chords before they reach the page. */
 export function isReserved(chord: Chord): boolean {
   return /^Mod (Shift )?[TNWQ]$|^(Mod )?F\d+$|^(Shift )?Tab$/.test(chord)
 }
@@ -85,7 +85,7 @@ export function chordOf(event: Partial<KeyPress>): Chord | null {
   const isMod = hasMod(event)
   if (event.ctrlKey && !isMod) return null
   const isPlain = key.length === 1 && key !== ' '
-  // With Alt a Mac types another character: the place of the key says which one is meant.
+  // On macOS, Alt changes the typed character, so use the physical key.
   const letter = /^Key([A-Z])$/.exec(code)?.[1]
   const text = isPlain ? (isMod || event.altKey ? (letter ?? key.toUpperCase()) : key) : (named[key] ?? key)
   const hasShift = event.shiftKey && (!isPlain || isMod || event.altKey)

@@ -13,8 +13,8 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
 ])
 
 /**
- * Whether a key that is pressed in a terminal goes to the frame. On a Mac everything with ⌘ does,
- * since no program in a terminal can hear it.
+ * Returns whether a key pressed in a terminal should be handled by the app. On macOS, all ⌘ chords are,
+ * because terminal programs cannot receive them.
  */
 export function isHeardInTerminals(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
@@ -25,7 +25,7 @@ export function isHeardInTerminals(event: KeyboardEvent): boolean {
   return chord !== null && keysInTerminals.has(chord)
 }
 
-/** Whether an element is the screen of a terminal, which keeps its keys. */
+/** Returns whether the event target is inside a terminal. */
 export function isInTerminal(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('[data-terminal]') !== null
 }

@@ -8,11 +8,14 @@ export interface CallState<Value> {
   readonly value: Value | null
   readonly error: AppErrorBody | null
   readonly isLoading: boolean
-  /** Asks again; the value stays until the answer is there. */
+  /** Repeats the call, keeping the current value until the response arrives. */
   readonly again: () => void
 }
 
-/** Asks when mounted and when the params change; the answer to older params is dropped. `null`: nothing is asked. */
+/**
+ * Calls a method on mount and whenever the params change, discarding stale responses. Null params skip the
+ * call.
+ */
 export function useCall<M extends MethodName>(
   method: M,
   params: ParamsOf<Contract[M]> | null,

@@ -4,15 +4,14 @@ import type { NamespaceList } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { useSessions } from './stores.ts'
 
-/** Namespaces of several contexts. */
 export interface KnownNamespaces {
-  /** All that are named by any of them, in order. */
+  /** The sorted union of all contexts' namespaces. */
   readonly names: readonly string[]
-  /** Contexts whose namespaces may not be listed: there may be more. */
+  /** The contexts whose namespaces could not be listed, so `names` may be incomplete. */
   readonly incomplete: readonly ContextId[]
 }
 
-/** Namespaces of those of the contexts that are open; the others are not asked. */
+/** Watches the namespaces of the given contexts. Closed contexts are skipped. */
 export function useNamespaces(contexts: readonly ContextId[]): KnownNamespaces {
   const sessions = useSessions()
   const open = contexts.filter(context =>
@@ -26,7 +25,7 @@ export function useNamespaces(contexts: readonly ContextId[]): KnownNamespaces {
       engine.openStream(
         'resources.namespaces',
         { context },
-        // A stream that ends leaves the names that were told; the context's own state says why.
+        // Keep the last names if the stream ends. The session state already reports the error.
         { value: value => setLists(last => new Map(last).set(context, value)), end: () => undefined },
       ),
     )

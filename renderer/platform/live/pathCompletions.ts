@@ -1,10 +1,9 @@
 import { useEffect, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
-/** Typing settles for this long before the file system is asked, in milliseconds. */
 const settleMillis = 80
 
-/** Entries of the engine's file system that begin with what was typed. */
+/** Returns the paths on the backend's file system that start with the prefix. */
 export function usePathCompletions(typed: string): readonly string[] {
   const [found, setFound] = useState<readonly string[]>([])
   useEffect(() => {
@@ -14,7 +13,7 @@ export function usePathCompletions(typed: string): readonly string[] {
     }
     const controller = new AbortController()
     const timer = setTimeout(() => {
-      // Without completions the path can still be typed.
+      // Ignore errors, because completions are optional.
       engine
         .call('snapshots.completePath', { prefix: typed }, controller.signal)
         .then(setFound, () => setFound([]))

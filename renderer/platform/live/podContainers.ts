@@ -1,6 +1,6 @@
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
-/** A container of a pod that a terminal could be opened in, or files be copied from. */
+/** A Pod container that can be used for a terminal or a file transfer. */
 export interface PodContainer {
   readonly name: string
   readonly kind: 'container' | 'init' | 'ephemeral'
@@ -8,13 +8,13 @@ export interface PodContainer {
   readonly isRunning: boolean
   readonly isTty: boolean
   readonly hasInput: boolean
-  /** Where its process starts, when the pod says so; else the root. */
+  /** The container's `workingDir`, or `/` if it is not set. */
   readonly folder: string
 }
 
 const defaultAnnotation = 'kubectl.kubernetes.io/default-container'
 
-/** The containers of a pod, the default one first, as kubectl chooses it; then those that run, then the others. */
+/** Returns a Pod's containers: kubectl's default container first, then running ones, then the rest. */
 export function containersOf(pod: KubeObject): readonly PodContainer[] {
   const running = new Set(
     ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'].flatMap(field =>

@@ -40,7 +40,7 @@ const transfers: Store<{ readonly transfers: readonly Transfer[] }> = lasting<'t
 const runs: Store<readonly RunSummary[]> = lasting<'writes.runs'>()
 const connection = create<{ readonly value: EngineConnection }>()(() => ({ value: { status: 'connecting' } }))
 
-/** Opens the streams that last as long as the page. Called once, by the entry. */
+/** Opens the streams that stay open for the lifetime of the page. Call once at startup. */
 export function startStores(): void {
   engine.connection.subscribe(value => connection.setState({ value }))
   engine.start()
@@ -78,7 +78,7 @@ function follow<
   })
 }
 
-/** Why the settings on disk could not be used or written; null when all is well. */
+/** The error from reading or writing the settings file, or null. */
 export function useSettingsProblem(): AppErrorBody | null {
   return settingsProblem(state => state.value)
 }
@@ -91,19 +91,19 @@ export function useEngineConnection(): EngineConnection {
   return connection(state => state.value)
 }
 
-/** Every context of every file; null until main has read them. */
+/** The contexts of all kubeconfig files. Null until loaded. */
 export function useContextList(): ContextList | null {
   return contextList(state => state.value)
 }
 
-/** The entry of a context; for an open one that left its file, the entry as it was. */
+/** Returns a context's entry. An open context that was removed from its kubeconfig keeps its last entry. */
 export function useContextEntry(context: ContextId): ContextEntry | null {
   const listed = contextList(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
   const change = useSession(context)?.entryChange
   return listed ?? (change?.type === 'gone' ? change.entry : null)
 }
 
-/** Resolves with the entry once the list has it; with null when it does not come soon. */
+/** Resolves with the entry once it appears in the list, or with null after a timeout. */
 export function whenListed(context: ContextId): Promise<ContextEntry | null> {
   const { promise, resolve } = Promise.withResolvers<ContextEntry | null>()
   const look = (): void => {
@@ -119,36 +119,35 @@ export function whenListed(context: ContextId): Promise<ContextEntry | null> {
   })
 }
 
-/** How long a context that was just added may take to appear, in milliseconds. */
 const listingMillis = 3000
 
-/** Every dump that is remembered; null until main has told. */
+/** All registered snapshots. Null until loaded. */
 export function useSnapshots(): readonly Snapshot[] | null {
   return snapshots(state => state.value)
 }
 
-/** Terminals of all contexts, in the order in which they were opened; null until main has told. */
+/** The terminals of all contexts, in the order they were opened. Null until loaded. */
 export function useTerminals(): TerminalList['terminals'] | null {
   return terminals(state => state.value?.terminals ?? null)
 }
 
-/** Pods that debugging nodes made, whose terminals are closed, and that nobody removed. */
+/** Node debug Pods that still exist after their terminals were closed. */
 export function useLeftPods(): readonly LeftPod[] {
   return terminals(state => state.value?.left) ?? noPods
 }
 const noPods: readonly LeftPod[] = []
 
-/** Port-forwards of all contexts, those included that stand still; null until main has told. */
+/** The port forwards of all contexts, including stopped ones. Null until loaded. */
 export function useForwards(): ForwardList['forwards'] | null {
   return forwards(state => state.value?.forwards ?? null)
 }
 
-/** Copies of files, those included that are over; null until main has told. */
+/** File transfers, including finished ones. Null until loaded. */
 export function useTransfers(): readonly Transfer[] | null {
   return transfers(state => state.value?.transfers ?? null)
 }
 
-/** Runs of changes, those included that are over; null until main has told. */
+/** Write runs, including finished ones. Null until loaded. */
 export function useRuns(): readonly RunSummary[] | null {
   return runs(state => state.value)
 }
@@ -157,7 +156,7 @@ export function useSnapshot(context: ContextId): Snapshot | null {
   return snapshots(state => state.value?.find(one => one.context === context) ?? null)
 }
 
-/** Sessions that are not closed, in the order they were opened; null until main has told. */
+/** The sessions that are not closed, in the order they were opened. Null until loaded. */
 export function useSessions(): readonly SessionState[] | null {
   return sessions(state => state.value)
 }
@@ -172,24 +171,24 @@ export function useIsDisconnected(context: ContextId): boolean {
   return session !== null && session.phase !== 'ready' && session.phase !== 'closed'
 }
 
-/** Null until main has read them. */
+/** Null until loaded. */
 export function useSettings(): Settings | null {
   return settings(state => state.value)
 }
 
-/** The contexts of this moment, outside of rendering; none before main has told. */
+/** Returns the current contexts for use outside React. Empty until loaded. */
 export function currentContexts(): readonly ContextEntry[] {
   return contextList.getState().value?.contexts ?? []
 }
 
-/** The settings of this moment, outside of rendering. */
+/** Returns the current settings for use outside React. */
 export function currentSettings(): Settings | null {
   return settings.getState().value
 }
 
 /**
- * Writes some of the settings. They hold here at once, so that the next change builds on this one;
- * what main makes of them comes back by `useSettings`. Rejects, and takes them back, when main refuses.
+ * Updates settings optimistically, so that consecutive changes build on each other. Rolls back and rejects if
+ * the main process reports an error.
  */
 export async function changeSettings(change: Partial<Settings>): Promise<null> {
   const before = settings.getState().value

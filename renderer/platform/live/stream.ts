@@ -3,16 +3,16 @@ import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamName, UpdateOf, ValueOf } from '#shared/ipc/index.ts'
 
-/** Latest value of a stream. `null` before the first one came. */
+/** A stream's latest value, which is null until the first one arrives. */
 export interface StreamState<Value> {
   readonly value: Value | null
-  /** Why the stream ended; the last value stays. */
+  /** The error that ended the stream. The last value is kept. */
   readonly error: AppErrorBody | null
 }
 
 const nothingYet = { value: null, params: null, error: null }
 
-/** Whether the view around is the one on screen. Streams of others come once a second. */
+/** Whether the enclosing view is visible. Streams in background views update once per second. */
 export const ViewActiveContext = createContext(true)
 
 export function useIsViewActive(): boolean {
@@ -43,7 +43,7 @@ export function useStream<S extends StreamName>(
   const [state, setState] = useState<
     StreamState<ValueOf<Contract[S]>> & { readonly key: string | null; readonly params: typeof params }
   >({ key, ...nothingYet })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the params that reopen the stream
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the params that reopen the stream
   useEffect(() => {
     if (key === null || stable === null) return
     sent.current = stable
@@ -71,8 +71,8 @@ export function useStream<S extends StreamName>(
   return state.key === key ? state : nothingYet
 }
 
-/** The first of several values with an equal key, so that it can stand in dependencies. */
+/** Returns the same reference while the key is unchanged, for use in dependency arrays. */
 export function useStable<T>(key: string | null, value: T): T {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the value
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key identifies the value
   return useMemo(() => value, [key])
 }

@@ -1,4 +1,4 @@
-/** Draws a scene as a standalone SVG document in the current theme. React escapes all text. */
+/** Draws a graph as a standalone SVG document in the current theme. React escapes all text. */
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -180,7 +180,7 @@ function Line({ x, y, width, spans }: Point & { readonly width: number; readonly
 }
 
 function fitText(text: string, font: string, width: number): string {
-  // XML cannot hold lone surrogates or these two noncharacters.
+  // XML cannot contain lone surrogates or these two noncharacters.
   const valid = visibleText(text.slice(0, 300))
     .toWellFormed()
     .replace(/[\ufffe\uffff]/g, '\ufffd')

@@ -49,7 +49,7 @@ export interface Layout extends Size {
   readonly zoom: number
 }
 
-/** Nodes in a frame have a fourth line, and are as wide as fills the viewport with whole columns. */
+/** Nodes in a frame have a fourth line, and are widened so that whole columns fill the viewport. */
 export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
   // Four columns fit the smallest window.

@@ -18,7 +18,7 @@ const minReadableZoom = { framed: 0.92, frameless: 0.85 }
 
 export interface LayoutRequest {
   readonly groups: readonly GroupShape[]
-  /** Of the viewport, in screen pixels. */
+  /** The viewport width in screen pixels. */
   readonly width: number
   /** Zooms out, as far as text stays legible, if the graph is taller than this. */
   readonly fitHeight?: number | undefined

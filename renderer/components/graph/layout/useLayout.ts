@@ -9,7 +9,7 @@ import type { LayoutApi } from './layout.worker.ts'
 export interface Scene {
   readonly groups: readonly GraphGroup[]
   readonly layout: Layout
-  /** Scenes with the same epoch share their positions. */
+  /** Graphs with the same epoch share their node positions. */
   readonly epoch: string
 }
 
@@ -18,7 +18,7 @@ interface Result extends Scene {
 }
 
 interface LayoutState {
-  /** The previous scene while the worker is busy. Null before the first layout. */
+  /** Keeps the previous graph while the worker is busy. Null before the first layout. */
   readonly scene: Scene | null
   readonly isCurrent: boolean
   readonly error: string | null

@@ -13,7 +13,7 @@ import { Violations } from './Violations.tsx'
 export interface AuditResultProps {
   readonly scope: ViolationScope
   readonly run: AuditRun | null
-  /** The selected options differ from those of the run. */
+  /** True if the audit options have changed since the run started. */
   readonly isOther: boolean
 }
 

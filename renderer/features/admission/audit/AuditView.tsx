@@ -20,7 +20,7 @@ export interface AuditViewProps {
   readonly place: AuditPlace
 }
 
-/** Policies against the objects that exist: as they are, or with a draft of a policy applied. */
+/** Audits existing objects against the current policies, optionally with a draft policy applied. */
 export function AuditView({ context, place }: AuditViewProps) {
   const key = `${context} view`
   const run = useAuditRun(key)

@@ -11,10 +11,10 @@ export interface DraftToolsProps {
   readonly onChange: (text: string) => void
 }
 
-/** Longest file that is taken, in bytes: what an audit takes. */
+/** Matches the audit's size limit for drafts. */
 const longestFile = 3_000_000
 
-/** Where a draft comes from: a policy or webhook configuration of the cluster, or a file. */
+/** Loads a draft from a file, or from a policy or webhook configuration in the cluster. */
 export function DraftTools({ context, text, onChange }: DraftToolsProps) {
   const file = useRef<HTMLInputElement>(null)
   const open = async (chosen: File | undefined) => {

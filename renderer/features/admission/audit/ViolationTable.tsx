@@ -12,7 +12,7 @@ import { draftColumns, groupColumns, narrowed, snapshotOf, violationColumns } fr
 interface ViolationTableProps {
   readonly context: ContextId
   readonly view: ViolationsView
-  /** The query that `view` answers. */
+  /** The query that produced `view`. */
   readonly query: ViolationQuery
   readonly isDraft: boolean
   readonly onChange: (part: Partial<ViolationQuery>) => void
@@ -28,7 +28,7 @@ const byCount = { column: 'Violations', descending: true }
 export const firstSort = (isDraft: boolean): NonNullable<ViolationQuery['sort']> =>
   isDraft ? byChange : byResult
 
-/** The visible rows of a view, and the whole message of the active row. */
+/** Shows the visible rows and the full message of the active row. */
 export function ViolationTable({ context, view, query, isDraft, onChange }: ViolationTableProps): ReactNode {
   const discovery = useDiscovery(context)
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26

@@ -37,7 +37,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   if (error !== null)
     return <EmptyState meaning="bad" title="Could not load violations" detail={error.message} />
   if (view === null || params === null) return <EmptyState title="Loading…" />
-  // A new filter or order starts at the top.
+  // Changing the key remounts the table, so a new filter starts scrolled to the top.
   const tableKey = JSON.stringify({ ...params.query, start: 0, count: 0, sort: null })
   return (
     <>

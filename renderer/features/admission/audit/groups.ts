@@ -3,7 +3,7 @@ import { sumTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditChange, AuditEffect } from '#shared/policy/audit/types.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** The gravest first. */
+/** Ordered from most to least severe. */
 export const effects: readonly AuditEffect[] = [
   'denied',
   'reported',
@@ -23,14 +23,14 @@ export const changeWords: Readonly<Record<AuditChange, string>> = {
 
 export const changes: readonly AuditChange[] = ['new', 'gone', 'same']
 
-/** The totals of native and engine policies together. */
+/** Combines the totals of native and engine policies. */
 export function allTotals({ totals, engines }: AuditView): AuditTotals {
   return engines === undefined ? totals : sumTotals(totals, engines.totals)
 }
 
 const numbers = new Intl.NumberFormat('en-US')
 
-/** How far a run is, e.g. `4,500 of 10,231 objects · 9 policies · 3.2 s`. */
+/** Formats a run's progress, e.g. `4,500 of 10,231 objects · 9 policies · 3.2 s`. */
 export function progressText({ state, done, wanted, policies, engines, took }: AuditView): string {
   const seconds = took < 1000 ? `${Math.round(took)} ms` : `${(took / 1000).toFixed(1)} s`
   const isDone = state === 'done' || wanted <= done
@@ -38,7 +38,7 @@ export function progressText({ state, done, wanted, policies, engines, took }: A
   return `${objects} · ${counted(policies + (engines?.policies ?? 0), 'policy', 'policies')} · ${seconds}`
 }
 
-/** Where a run ended that was cancelled, e.g. `after 4,500 of 10,231 objects`. */
+/** Describes where a canceled run stopped, e.g. `after 4,500 of 10,231 objects`. */
 export function partialText({ done, wanted }: Pick<AuditView, 'done' | 'wanted'>): string {
   if (wanted === 0) return 'before the objects were counted'
   return `after ${numbers.format(done)} of ${numbers.format(wanted)} objects`
@@ -59,7 +59,7 @@ function refusedText(newByEffect: AuditTotals['newByEffect']): string {
   return refused === 0 ? '' : ` (${numbers.format(refused)} denied or failed)`
 }
 
-/** Whether a run in this state goes on; undefined: it has told nothing yet. */
+/** An undefined state means that the run has started but has not sent an update yet. */
 export function isUnderWay(state: AuditView['state'] | undefined): boolean {
   return state === undefined || state === 'reading' || state === 'running'
 }

@@ -4,13 +4,13 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { isUnderWay } from './groups.ts'
 
-/** One audit with what it told so far. It outlives the view that started it. */
+/** An audit and its results so far. It outlives the view that started it. */
 export interface AuditRun {
   readonly request: AuditRequest
   readonly view: AuditView | null
-  /** Why nothing more comes of it; what it told stays. */
+  /** Set when the stream ends. Earlier results remain in `view`. */
   readonly error: AppErrorBody | null
-  /** When it was over, in milliseconds since the epoch; what it tells is of then. Null while it goes on. */
+  /** The end time in epoch milliseconds, or null while the audit is running. */
   readonly endedAt: number | null
 }
 
@@ -19,12 +19,12 @@ interface Held {
   readonly stream: ReturnType<typeof engine.openStream<'admission.audit'>>
 }
 
-/** Results are kept of so many places; the oldest goes first. */
+/** Above this limit, the oldest run is evicted. */
 const mostHeld = 6
 const held = new Map<string, Held>()
 const listeners = new Set<() => void>()
 
-/** The run of a place, such as the audit view of a context; null before one was started. */
+/** Returns the run for a key, such as a context's audit view, or null if none has started. */
 export function useAuditRun(place: string): AuditRun | null {
   const subscribe = useCallback((listener: () => void) => {
     listeners.add(listener)
@@ -33,7 +33,7 @@ export function useAuditRun(place: string): AuditRun | null {
   return useSyncExternalStore(subscribe, () => held.get(place)?.run ?? null)
 }
 
-/** Starts an audit; the one before at that place ends, and what it found goes. */
+/** Starts an audit, discarding any previous run with the same key. */
 export function startAudit(place: string, request: AuditRequest): void {
   drop(place)
   const [oldest] = held.keys()
@@ -54,7 +54,7 @@ export function startAudit(place: string, request: AuditRequest): void {
   notify()
 }
 
-/** Ends the run of a place; what it found stays. */
+/** Cancels a run and keeps its partial results. */
 export function cancelAudit(place: string): void {
   held.get(place)?.stream.update({ cancelled: true })
 }

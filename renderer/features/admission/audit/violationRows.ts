@@ -35,7 +35,7 @@ export const violationColumns: readonly ShownColumn[] = [
   message,
 ]
 
-/** Leaves room for the message. The selected result shows what these columns omit. */
+/** Drops columns to make room for the message. The selected result still shows their values. */
 export const narrowed = (columns: readonly ShownColumn[]): readonly ShownColumn[] =>
   columns.filter(({ name }) => !['Kind', 'Source', 'Age'].includes(name))
 

@@ -17,12 +17,12 @@ export interface CellDetailProps {
   readonly onClose: () => void
 }
 
-/** One and the same object in two contexts side by side, with links to both. */
+/** Compares an object in two contexts side by side, with links to both. */
 export function CellDetail({ row, context, nameOf, onClose }: CellDetailProps) {
   const { cells } = row
   const own = cells.find(cell => cell.context === context)
   const reference = cells.find(({ state }) => state === 'reference')
-  // The reference itself is shown beside one that has it otherwise.
+  // If the reference cell is selected, prefer comparing it with a cell that differs.
   const other =
     own !== undefined && own !== reference
       ? own

@@ -33,7 +33,10 @@ const titles: Readonly<Record<RowKind, string>> = {
   gatekeeper: 'Gatekeeper policies',
 }
 
-/** One row a policy or webhook, one column a context. Arrow keys walk, Enter compares. */
+/**
+ * A grid with one row per policy or webhook and one column per context. Arrow keys move the cursor, and Enter
+ * opens the comparison.
+ */
 export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGridProps) {
   const [cursor, setCursor] = useState({ row: 0, column: 0 })
   const place = useRef<HTMLTableElement>(null)
@@ -47,7 +50,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
     hasMoved.current = false
     place.current?.querySelector<HTMLElement>('td[tabindex="0"]')?.focus()
   })
-  // The comparison takes room below: the cell it is about stays in sight.
+  // The comparison pane shrinks the grid, so scroll the selected cell back into view.
   useEffect(() => {
     if (chosen !== null)
       place.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
@@ -76,7 +79,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
       <table
         ref={place}
         className={styles.grid}
-        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: its cells are chosen, which makes it a grid
+        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable cells is a grid
         role="grid"
         aria-label="Policies and webhooks by context"
         onKeyDown={onKeyDown}
@@ -151,9 +154,9 @@ interface CellProps {
 
 function Cell({ cell, isCursor, isChosen, onChoose }: CellProps) {
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the grid takes the keys
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the parent grid handles keyboard events
     <td
-      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a cell of a grid is chosen
+      // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: grid cells are selectable
       role="gridcell"
       className={`${styles.cell} ${styles[cell.state]} ${isChosen ? styles.chosen : ''}`}
       tabIndex={isCursor ? 0 : -1}

@@ -13,7 +13,7 @@ export interface FleetNotesProps {
 
 const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
-/** What keeps the columns from being whole or current, a line for each context. */
+/** Shows banners for contexts whose data is incomplete or stale. */
 export function FleetNotes({ members, failures, nameOf }: FleetNotesProps) {
   return (
     <>
@@ -43,7 +43,7 @@ export function FleetNotes({ members, failures, nameOf }: FleetNotesProps) {
   )
 }
 
-/** What stands in place of the rows where there are none: they are being read, may not be, or there are none. */
+/** The empty state, which distinguishes loading, load errors and having no policies. */
 export function NoRows({ members, failures, nameOf }: FleetNotesProps) {
   if (members.some(member => isReading(member) && !failures.has(member.context)))
     return <EmptyState title="Loading policies and webhooks…" />

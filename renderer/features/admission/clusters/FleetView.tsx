@@ -13,7 +13,7 @@ import { type ChosenCell, fleetMatrix, shownRows } from './matrix.ts'
 import { skippedContexts } from './sources.ts'
 import { useFleet } from './useFleet.ts'
 
-/** Policies and webhooks of all open contexts beside each other, compared with how this one has them. */
+/** Compares the policies and webhooks of all open contexts, using the current one as the reference. */
 export function FleetView({ context }: { readonly context: ContextId }) {
   const { members, failures } = useFleet(context)
   const entries = useContextList()?.contexts ?? []

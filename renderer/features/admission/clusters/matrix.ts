@@ -7,7 +7,7 @@ import type { ContextId, ObjectRef, SourceNote } from '#shared/kube/index.ts'
 import { actionsOf as catalogActions } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
-/** What is known of one context; null while it is not read. */
+/** The admission configuration of one context. Each inventory is null until it has loaded. */
 export interface FleetMember {
   readonly context: ContextId
   readonly policies: PolicyInventory | null
@@ -19,7 +19,7 @@ export interface FleetMember {
 type NativeRowKind = 'validatingPolicy' | 'mutatingPolicy' | 'mutatingWebhook' | 'validatingWebhook'
 export type RowKind = NativeRowKind | 'kyverno' | 'gatekeeper'
 
-/** In the order in which they are shown. */
+/** In display order. */
 export const rowKinds: readonly RowKind[] = [
   'mutatingPolicy',
   'mutatingWebhook',
@@ -29,14 +29,14 @@ export const rowKinds: readonly RowKind[] = [
   'gatekeeper',
 ]
 
-/** What a policy or webhook is in one context, reduced to what can be compared. */
+/** The comparable properties of a policy or webhook in one context. */
 interface Standing {
   readonly ref: ObjectRef
   readonly related?: FleetCell['related']
   readonly hasParameters?: boolean
-  /** Values that are told in words of their own. */
+  /** Values that are displayed individually. */
   readonly facts: Readonly<Record<string, string>>
-  /** Everything else by what it is called, as text that is only compared. */
+  /** All other fields, keyed by label and serialized for comparison only. */
   readonly parts: Readonly<Record<string, string>>
 }
 
@@ -45,19 +45,19 @@ export type CellState = 'reading' | 'unreadable' | 'notInDump' | 'absent' | 'ref
 export interface FleetCell {
   readonly context: ContextId
   readonly state: CellState
-  /** Null where it is not there, or not known to be. */
+  /** Null if the object is missing or could not be loaded. */
   readonly ref: ObjectRef | null
   /** The policy's bindings, constraints and exceptions. Undefined if they could not all be listed. */
   readonly related?: readonly ObjectRef[] | undefined
   /** The content of parameters is not compared, so an equal policy can still decide differently. */
   readonly hasParameters?: boolean | undefined
-  /** What it is here, e.g. `Fail`, `Deny`. */
+  /** Values to display, e.g. `Fail`, `Deny`. */
   readonly facts: readonly string[]
-  /** How it differs from the reference, e.g. `Ignore here, Fail there`. */
+  /** Differences from the reference, e.g. `Ignore (reference: Fail)`. */
   readonly differences: readonly string[]
 }
 
-/** A cell by the id of its row and its context. */
+/** Identifies a cell by row ID and context. */
 export interface ChosenCell {
   readonly row: string
   readonly context: ContextId
@@ -67,10 +67,10 @@ export interface FleetRow {
   readonly id: string
   readonly kind: RowKind
   readonly name: string
-  /** Of a webhook: the configuration that holds it. */
+  /** The name of the webhook's configuration. Empty for policies. */
   readonly configuration: string
   readonly cells: readonly FleetCell[]
-  /** Whether any context has it otherwise, or not at all. */
+  /** True if the object differs or is missing in any context. */
   readonly isUneven: boolean
 }
 
@@ -83,10 +83,7 @@ interface Place {
   readonly standings: Map<ContextId, Standing>
 }
 
-/**
- * Policies and webhooks by context, each compared with how the first context has it; with the first that
- * has it where that one has none.
- */
+/** Builds one row per policy or webhook. The reference is the first context that has the object. */
 export function fleetMatrix(members: readonly FleetMember[]): readonly FleetRow[] {
   const places = new Map<string, Place>()
   const put = (context: ContextId, place: Omit<Place, 'standings'>, standing: Standing) => {
@@ -167,7 +164,7 @@ const sourceKinds: Readonly<Record<NativeRowKind, string>> = {
   validatingWebhook: 'ValidatingWebhookConfiguration',
 }
 
-/** What is not seen is absent only where all of its kind was read. */
+/** An object is reported as absent only if its kind was listed completely. */
 function absence(
   { policies, webhooks, catalog = null }: FleetMember,
   kind: RowKind,
@@ -246,7 +243,7 @@ function actionsOf({ flavour }: Policy, bindings: readonly BindingEntry[]): stri
   return [...actions].sort().join(', ')
 }
 
-/** Where and with what a policy is bound; its actions are told by themselves. */
+/** Serializes a binding's scope and parameter. Actions are compared separately. */
 function boundAs({ binding: { match, paramRef } }: BindingEntry): string {
   return textOf([match, paramRef])
 }
@@ -269,7 +266,7 @@ function standingOfWebhook({ webhook, ref }: WebhookEntry): Standing {
       'side effects': textOf(webhook.sideEffects),
       'reinvocation policy': textOf(webhook.reinvocationPolicy),
       'review versions': textOf(webhook.reviewVersions),
-      // Bundles are of their cluster: another one is no difference in what is meant.
+      // CA bundles are specific to each cluster, so they are not compared.
       'client config': textOf(webhook.client),
     },
   }
@@ -280,7 +277,7 @@ function versionOf(apiVersion: string): string {
   return version === 'v1' ? '' : version
 }
 
-/** As text that is only compared: what is a default and what is written out are the same. */
+/** Serializes a value so that defaulted and explicit settings compare as equal. */
 function textOf(value: unknown): string {
   return JSON.stringify(value, (key, inner: unknown) => (key === 'given' ? undefined : inner)) ?? ''
 }
@@ -291,7 +288,7 @@ function differencesOf(own: Standing, origin: Standing): readonly string[] {
     return here === there ? [] : [factWords(key, here, there)]
   })
   const others = Object.keys(own.parts).filter(key => {
-    // Whether it is bound at all is told by itself.
+    // An unbound policy is reported separately.
     if (
       ['bindings', 'constraints', 'exceptions'].includes(key) &&
       (own.parts[key] === '' || origin.parts[key] === '')

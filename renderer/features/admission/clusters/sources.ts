@@ -5,7 +5,9 @@ import type { SourceNote } from '#shared/kube/index.ts'
 import { counted } from '#shared/text/index.ts'
 import type { FleetMember } from './matrix.ts'
 
-/** What rows are made of in one context; kinds that only say more about them are left out. */
+/**
+ * Returns the sources of a context's rows. Namespaces and parameters only add detail, so they are omitted.
+ */
 export function sourcesOf({ policies, webhooks, catalog }: FleetMember): readonly SourceNote[] {
   const all = [policies, webhooks, catalog].flatMap(each => each?.sources ?? [])
   return [
@@ -15,13 +17,12 @@ export function sourcesOf({ policies, webhooks, catalog }: FleetMember): readonl
   ]
 }
 
-/** Whether more may be on its way. */
 export function isReading(member: FleetMember): boolean {
   const isAway = member.policies === null || member.webhooks === null || member.catalog === null
   return isAway || sourcesOf(member).some(({ state }) => state === 'loading')
 }
 
-/** What keeps a context’s column from being whole, in a sentence; null where nothing does. */
+/** Describes the kinds that could not be listed, or returns null if the data is complete. */
 export function lackInWords(member: FleetMember): string | null {
   const unreadable = sourcesOf(member).filter(({ state }) => state === 'unreadable')
   if (unreadable.length === 0) return null
@@ -35,7 +36,7 @@ export function lackInWords(member: FleetMember): string | null {
   return `${what} The missing objects are shown as unknown.`
 }
 
-/** Since when a context’s column is not current, in milliseconds since the epoch; null where it is. */
+/** Returns the time (epoch ms) when the context's data became stale, or null if it is current. */
 export function staleSince(member: FleetMember): number | null {
   const since = sourcesOf(member).flatMap(({ state, since = null }) =>
     state === 'stale' && since !== null ? [since] : [],

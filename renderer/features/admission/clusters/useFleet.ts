@@ -17,13 +17,13 @@ interface Known {
 const nothingYet: Known = { policies: null, webhooks: null, catalog: null, error: null }
 
 export interface Fleet {
-  /** Those that are connected: the one that others are compared with first. */
+  /** The connected contexts, with the reference context first. */
   readonly members: readonly FleetMember[]
-  /** Contexts whose streams ended, and why. */
+  /** The errors of contexts whose streams have ended. */
   readonly failures: ReadonlyMap<ContextId, AppErrorBody>
 }
 
-/** Policies and webhooks of every context that is open, live. No other is asked. */
+/** Watches the policies and webhooks of all open contexts. Closed contexts are not contacted. */
 export function useFleet(base: ContextId): Fleet {
   const sessions = useSessions()
   const isActive = useIsViewActive()

@@ -15,7 +15,7 @@ interface CoverageListProps {
   readonly limit?: number
 }
 
-/** The coverage of one namespace. Policies that do not apply are folded. */
+/** Lists the coverage of one namespace. Policies that do not apply are hidden by default. */
 export function CoverageList({ context, rows, namespace, limit = Infinity }: CoverageListProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const [showsOthers, setShowsOthers] = useState(false)

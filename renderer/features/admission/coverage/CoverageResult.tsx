@@ -36,7 +36,7 @@ export function StateLabel({ state }: { readonly state: CoverageState }): ReactN
 
 interface ReasonsProps {
   readonly context: ContextId
-  /** A single binding with the policy's name is not named again. */
+  /** The policy name. A sole binding with the same name is not labeled. */
   readonly policy: string
   readonly results: Coverage['results']
 }

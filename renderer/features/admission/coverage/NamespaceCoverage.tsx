@@ -14,7 +14,10 @@ interface NamespaceCoverageProps {
   readonly object: KubeObject
 }
 
-/** The section of a Namespace's page. It uses that object's labels, so it needs no permission to list namespaces. */
+/**
+ * The coverage section on a Namespace's page. It uses that object's labels, so it needs no permission to list
+ * namespaces.
+ */
 export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): ReactNode {
   const { rows, sources, error } = useCoverage(context)
   const namespace = useMemo(() => {

@@ -8,11 +8,11 @@ export interface CelExpressionProps {
   readonly expression: string
   /** Accessible name, e.g. `Validation 1`. */
   readonly label: string
-  /** The server's warnings about this very expression. */
+  /** The API server's type-checking warnings for this expression. */
   readonly warnings?: readonly TypeWarning[]
 }
 
-/** A CEL expression with its words coloured; the type checker's complaints are marked and told under it. */
+/** A syntax-highlighted CEL expression. Type-checking issues are marked and listed below it. */
 export function CelExpression({ expression, label, warnings = [] }: CelExpressionProps) {
   const complaints = warnings.flatMap(complaintsOf)
   return (
@@ -20,7 +20,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
       <section className={styles.block} aria-label={label}>
         <pre className={styles.code}>
           {markedTokens(expression, complaints).map(({ token, isMarked }, at) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no identity but their place
+            // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no stable ID
             <span key={at} className={`${styles[token.type]} ${isMarked ? styles.marked : ''}`}>
               {visibleText(token.text)}
             </span>
@@ -50,7 +50,7 @@ interface MarkedToken {
   readonly isMarked: boolean
 }
 
-// The checker points at the dot of a field: the name after it is what it means.
+// The type checker points at the dot of a field access, so the following name is marked too.
 function markedTokens(expression: string, complaints: readonly TypeComplaint[]): readonly MarkedToken[] {
   const starts = [0]
   for (const match of expression.matchAll(/\n/g)) starts.push(match.index + 1)

@@ -1,15 +1,15 @@
 import { visibleText } from '#shared/kube/index.ts'
 import styles from './facts.module.css'
 
-/** A sentence in which what stands between backticks is code. */
+/** Renders text, formatting the parts between backticks as code. */
 export function CodeText({ children }: { readonly children: string }) {
   const parts = children.split('`')
-  // A backtick without its partner is one.
+  // Text with an unmatched backtick is rendered literally.
   const isPaired = parts.length % 2 === 1
   if (!isPaired) return visibleText(children)
   return parts.map((part, at) =>
     at % 2 === 1 ? (
-      // biome-ignore lint/suspicious/noArrayIndexKey: parts of one text
+      // biome-ignore lint/suspicious/noArrayIndexKey: text segments have no stable ID
       <code key={at} className={styles.mono}>
         {visibleText(part)}
       </code>

@@ -3,7 +3,7 @@ import { Banner } from '#renderer/components/ui/index.ts'
 import type { SourceNote } from '#shared/kube/index.ts'
 
 interface NotFoundBannerProps {
-  /** The object that the address selects, such as `Webhook audit.example.com`. */
+  /** The object that the URL selects, such as `Webhook audit.example.com`. */
   readonly subject: string
   readonly sources: readonly SourceNote[]
 }

@@ -25,7 +25,7 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
   )
 }
 
-/** The same as chips, one or two words each. */
+/** Shows problems as compact chips. */
 export function ProblemChips({
   problems,
   most,

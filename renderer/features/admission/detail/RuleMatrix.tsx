@@ -5,11 +5,11 @@ import styles from './RuleMatrix.module.css'
 export interface RuleMatrixProps {
   readonly label: string
   readonly rows: readonly MatrixRow[]
-  /** Shown on every match: rules that exclude say so. */
+  /** Marks matches as exclusions. */
   readonly excludes?: boolean
 }
 
-/** Resources against operations, with what a pattern stands for written under it. */
+/** A table of resources by operation, with an explanation below each wildcard pattern. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
   if (rows.length === 0) return <p className={styles.none}>No rules are defined, so no requests match.</p>
   return (

@@ -5,7 +5,7 @@ import { visibleText, type Writer } from '#shared/kube/index.ts'
 import { CelExpression } from './CelExpression.tsx'
 import styles from './facts.module.css'
 
-/** A value with a mark where it is the server's default and not written in the object. */
+/** Shows a setting's value and marks it if it is the server's default. */
 export function SettingValue({
   setting,
   unit = '',
@@ -21,7 +21,7 @@ export function SettingValue({
   )
 }
 
-/** Who wrote an object, the latest first. */
+/** Lists an object's field managers, most recent first. */
 export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
   if (writers.length === 0) return <span className={styles.faint}>not recorded</span>
   return (
@@ -42,7 +42,6 @@ export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
   )
 }
 
-/** Match conditions, or a word that there are none. */
 export function MatchConditions({ conditions }: { readonly conditions: readonly MatchCondition[] }) {
   return (
     <ul className={styles.expressions}>
@@ -58,7 +57,7 @@ export function MatchConditions({ conditions }: { readonly conditions: readonly 
   )
 }
 
-/** A long list of names, the first of them and how many more. */
+/** Shows the first `limit` names and a count of the rest. */
 export function Names({ names, limit = 12 }: { readonly names: readonly string[]; readonly limit?: number }) {
   return (
     <span className={styles.mono}>

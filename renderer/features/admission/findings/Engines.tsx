@@ -9,11 +9,11 @@ export interface EnginesProps {
   readonly context: ContextId
   readonly engines: readonly Engine[]
   readonly isReading: boolean
-  /** What could not be read, in sentences. */
+  /** Messages describing the resources that could not be loaded. */
   readonly unread: readonly string[]
 }
 
-/** Products that install webhooks and policies, with what they installed and what they made it of. */
+/** Lists the detected policy engines, their admission objects and the sources of those objects. */
 export function Engines({ context, engines, isReading, unread }: EnginesProps) {
   if (engines.length === 0 && !isReading && unread.length > 0)
     return (
@@ -52,7 +52,7 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
   )
 }
 
-/** Objects of one card; the others are told as a number. */
+/** The limit per list. Further objects are shown as a count. */
 const mostShown = 12
 
 function Installed({

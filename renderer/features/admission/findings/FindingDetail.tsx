@@ -16,7 +16,7 @@ export interface FindingDetailProps {
   readonly chosen: string
 }
 
-/** Everything of one finding: what was seen, of which objects, why it matters and what to do. */
+/** Shows a finding's evidence, affected objects, impact and suggested fix. */
 export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === chosen) ?? row
   const { id, severity, title, evidence, objects, why, fix } = finding

@@ -13,13 +13,13 @@ export interface FindingListProps {
   readonly findings: readonly FindingRow[]
   readonly selected: string
   readonly onSelect: (key: string) => void
-  /** What was not looked at, below. */
+  /** Notes about skipped checks, shown below the list. */
   readonly notes: readonly string[]
-  /** Below the notes. */
+  /** Rendered below the notes. */
   readonly action: ReactNode
 }
 
-/** Findings by severity, the worst first. Arrow keys and `j` `k` `g` `G` walk through them. */
+/** Lists findings, most severe first. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function FindingList({ findings, selected, onSelect, notes, action }: FindingListProps) {
   const list = useRef<HTMLDivElement>(null)
   const hasMoved = useRef(false)
@@ -50,7 +50,7 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
         tabIndex={-1}
       >
         {[...Map.groupBy(findings, ({ severity }) => severity)].map(([severity, own]) => (
-          // biome-ignore lint/a11y/useSemanticElements: a group of options, no set of fields
+          // biome-ignore lint/a11y/useSemanticElements: this is an option group, not a fieldset
           <div
             key={severity}
             role="group"
@@ -102,7 +102,7 @@ function Row({ finding, isSelected, onSelect }: RowProps) {
   const names = [...new Set(members.map(subjectOf))]
   const name = names.length > 2 ? `${names[0]} and ${names.length - 1} more` : names.join(', ')
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the list takes the keys
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the parent list handles keyboard events
     <div
       role="option"
       aria-selected={isSelected}

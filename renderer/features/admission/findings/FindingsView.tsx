@@ -30,20 +30,20 @@ import {
 
 export interface FindingsViewProps {
   readonly context: ContextId
-  /** Key of the one whose detail is shown; empty: the first. */
+  /** The key of the selected finding. Empty selects the first. */
   readonly finding: string
 }
 
 type Part = 'findings' | 'engines'
 
-/** What is wrong or risky in how admission is set up, and which policy engines are installed. */
+/** Shows problems in the admission configuration and the installed policy engines. */
 export function FindingsView({ context, finding }: FindingsViewProps) {
   const { value, error } = useFindings(context)
   const [part, setPart] = useState<Part>('findings')
   if (value === null) {
     return <Pending what="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
-  // Each part then says by itself what may not be read.
+  // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
   const isNothingKnown = value.webhooks.length + value.policies.length + value.findings.length === 0
   return (
     <div className={viewStyles.view}>
@@ -166,7 +166,7 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
   )
 }
 
-/** What was not looked at, or not whole; a kind that is not served can have no fault. */
+/** Returns notes about which checks ran and which were skipped or incomplete. */
 function notLookedAt(view: Found): readonly string[] {
   const { notes, omitted, sources } = view
   const lookedAt = lookedAtInWords(view)
@@ -181,7 +181,7 @@ function notLookedAt(view: Found): readonly string[] {
   ]
 }
 
-/** Healthy, or not known to be: the two are never confused. */
+/** Distinguishes a clean result from an incomplete check. */
 function NoFindings({ context, view }: { readonly context: ContextId; readonly view: Found }) {
   const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
   if (view.loading > 0 || view.sources.some(({ state }) => state === 'loading'))

@@ -6,7 +6,7 @@ import styles from './FixLines.module.css'
 import { diffText, foldText, type TextLine, textDiff } from './lines.ts'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 
-/** The change of one object as lines of YAML, to read and to copy. */
+/** Shows a suggested fix as a YAML diff that can be copied. */
 export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
   const [isWhole, setIsWhole] = useState(false)
   const { object, before, after } = diff
@@ -38,14 +38,14 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
         <div className={styles.sheet}>
           {parts.map((part, at) =>
             part.type === 'fold' ? (
-              // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place
+              // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
               <div key={at} className={styles.fold}>
                 <Button look="quiet" onPress={() => setIsWhole(true)}>
                   {`▸ ${part.count} unchanged lines`}
                 </Button>
               </div>
             ) : (
-              // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity but their place
+              // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
               <Lines key={at} lines={part.lines} />
             ),
           )}
@@ -63,7 +63,7 @@ const words = { same: '', removed: 'removed', added: 'added' } as const
 
 function Lines({ lines }: { readonly lines: readonly TextLine[] }) {
   return lines.map(({ kind, text }, at) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: the same line may come twice
+    // biome-ignore lint/suspicious/noArrayIndexKey: lines are not unique
     <div key={at} className={`${styles.line} ${styles[kind]}`}>
       <span className={styles.sign} aria-hidden="true">
         {signs[kind]}

@@ -8,7 +8,7 @@ export interface ReadSecretsProps {
   readonly view: FindingsView
 }
 
-/** Serving certificates stand in Secrets, which are read only after this; remembered until the context is closed. */
+/** Opts in to reading the Secrets that contain serving certificates, until the context is closed. */
 export function ReadSecrets({ context, view }: ReadSecretsProps) {
   if (view.readsSecrets || view.webhooks.length === 0) return null
   return <Button onPress={() => readSecretsForFindings(context)}>Read serving certificates</Button>

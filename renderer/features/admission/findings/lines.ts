@@ -1,13 +1,12 @@
-/** A line of two texts that are compared. */
 export interface TextLine {
   readonly kind: 'same' | 'removed' | 'added'
   readonly text: string
 }
 
-/** Where more lines than this differ, the whole middle counts as replaced. */
+/** Above this line count, the whole changed region is reported as replaced. */
 const mostCompared = 1500
 
-/** The lines of two texts, in an order in which both can be read. */
+/** Computes a line diff of two texts. */
 export function textDiff(before: string, after: string): readonly TextLine[] {
   const [old, next] = [linesOf(before), linesOf(after)]
   const shorter = Math.min(old.length, next.length)
@@ -23,14 +22,14 @@ export function textDiff(before: string, after: string): readonly TextLine[] {
   ]
 }
 
-/** A text as its lines; one that ends with a line break has no empty line behind it. */
+/** A trailing newline does not produce an empty last line. */
 function linesOf(text: string): readonly string[] {
   if (text === '') return []
   const lines = text.split('\n')
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines
 }
 
-/** The longest lines that both have in common stay. */
+/** Diffs the changed region using the longest common subsequence (LCS). */
 function middle(old: readonly string[], next: readonly string[]): readonly TextLine[] {
   const lengths = old.length + next.length > mostCompared ? null : commonLengths(old, next)
   const lines: TextLine[] = []
@@ -62,14 +61,14 @@ function commonLengths(old: readonly string[], next: readonly string[]): readonl
   return lengths
 }
 
-/** Lines around a change that are shown with it. */
+/** The number of unchanged lines shown around each change. */
 const context = 3
 
 export type TextPart =
   | { readonly type: 'lines'; readonly lines: readonly TextLine[] }
   | { readonly type: 'fold'; readonly count: number }
 
-/** Runs of unchanged lines far from any change fold away. */
+/** Collapses runs of unchanged lines that are not near a change. */
 export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
   const near = lines.map((_, at) =>
     lines.slice(Math.max(0, at - context), at + context + 1).some(({ kind }) => kind !== 'same'),
@@ -79,7 +78,7 @@ export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
     const isNear = near[at] === true
     let end = at
     while (end < lines.length && (near[end] === true) === isNear) end++
-    // A fold that is as short as its own line hides nothing worth hiding.
+    // Folding a single line would save no space.
     const isLine = isNear || end - at < 2
     const last = parts.at(-1)
     const chunk = lines.slice(at, end)
@@ -94,7 +93,7 @@ export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
 
 const signs = { same: ' ', removed: '-', added: '+' } as const
 
-/** The lines as a text to hand on, with the signs in front that every tool knows. */
+/** Formats the lines with unified diff prefixes. */
 export function diffText(name: string, lines: readonly TextLine[]): string {
   return [`--- ${name}`, `+++ ${name}`, ...lines.map(({ kind, text }) => signs[kind] + text), ''].join('\n')
 }

@@ -6,15 +6,15 @@ import { filterWords } from '#shared/text/index.ts'
 
 export interface FindingFilter {
   readonly text: string
-  /** Null: all. */
+  /** Null matches every severity. */
   readonly severity: FindingSeverity | null
-  /** Id of an engine; empty: all. */
+  /** An engine ID. Empty matches every engine. */
   readonly engine: string
 }
 
 export const noFilter: FindingFilter = { text: '', severity: null, engine: '' }
 
-/** The worst first. */
+/** Ordered from most to least severe. */
 export const severities: readonly FindingSeverity[] = ['high', 'medium', 'low', 'info']
 
 export const severityWords: Readonly<Record<FindingSeverity, string>> = {
@@ -24,7 +24,6 @@ export const severityWords: Readonly<Record<FindingSeverity, string>> = {
   info: 'Info',
 }
 
-/** What a severity says, for those who see it first. */
 export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
   high: 'Blocks requests or skips checks',
   medium: 'May block requests or skip checks',
@@ -32,12 +31,12 @@ export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
   info: 'For information only',
 }
 
-/** Only what is urgent has a colour. */
+/** Only high and medium severities have a color. */
 export function meaningOf(severity: FindingSeverity): Meaning | undefined {
   return severity === 'high' ? 'bad' : severity === 'medium' ? 'warning' : undefined
 }
 
-/** Findings that a filter leaves, the worst first as they come. */
+/** Returns the findings that match the filter, preserving their order. */
 export function shownFindings(
   view: FindingsView,
   { text, severity, engine }: FindingFilter,
@@ -58,7 +57,7 @@ function searchText({ id, title, objects, evidence }: Finding): string {
   return [id, title, ...named, ...evidence].join('\n').toLowerCase()
 }
 
-/** Without the version: the same object is served in several. */
+/** Omits the version, because one object can be served in several versions. */
 function keyOf({ resource, namespace, name }: ObjectRef): string {
   return refKey({ resource: { ...resource, version: '' }, namespace, name })
 }
@@ -74,7 +73,7 @@ export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingS
   return counts
 }
 
-/** What is still under way or was left out, in a few words; empty when all is told. */
+/** Describes the work in progress. Returns an empty string when all checks are done. */
 export function progressInWords({ loading, trials }: FindingsView): string {
   if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
   return trials.done < trials.wanted
@@ -82,7 +81,7 @@ export function progressInWords({ loading, trials }: FindingsView): string {
     : ''
 }
 
-/** What was checked besides the configuration. */
+/** Describes the data that was checked in addition to the admission configuration. */
 export function lookedAtInWords({ measures, sources, trials, ...agreed }: FindingsView): string {
   const isRead = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
@@ -101,7 +100,7 @@ export function lookedAtInWords({ measures, sources, trials, ...agreed }: Findin
   return `Also checked: ${list}.${missing}`
 }
 
-/** Why kinds were not read: those that may not be in one line, the others each in its own. */
+/** Returns one line for all forbidden kinds and one line for each other load error. */
 export function unreadInWords({ sources }: FindingsView): readonly string[] {
   const unread = sources.filter(({ state }) => state === 'unreadable')
   const denied = unread.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)

@@ -17,18 +17,18 @@ export interface CelFieldProps {
   readonly type: 'expression' | 'policy'
   readonly text: string
   readonly onChange: (text: string) => void
-  /** What was evaluated; may be of a text that has changed since. */
+  /** The latest evaluation results, which may be for an earlier version of the text. */
   readonly expressions: readonly EvaluatedExpression[]
   readonly schema: KindSchema | null
-  /** Of the kind of parameter that the policy names. */
+  /** The schema of the policy's `paramKind`. */
   readonly params: KindSchema | null
-  /** Minor of the server's release. */
+  /** The API server's minor version. */
   readonly minor: number
 }
 
 const none: readonly KnownFunction[] = []
 
-/** The editor of a scratchpad with the value under the cursor below it. */
+/** The Playground editor, with the value at the cursor shown below it. */
 export function CelField(props: CelFieldProps) {
   const { type, text, expressions } = props
   const place = useRef<HTMLDivElement>(null)
@@ -51,7 +51,7 @@ export function CelField(props: CelFieldProps) {
       completions: () => latest.current,
     })
     editor.current = created
-    // An empty scratchpad is there to be written in; what opened it may hold the focus for a moment yet.
+    // Focus an empty editor. Retry once, because the control that opened it may briefly keep focus.
     const take = () => {
       if (latest.current.text === '' && isFocusFree()) created.focus()
     }
@@ -91,7 +91,7 @@ export function CelField(props: CelFieldProps) {
   )
 }
 
-/** Whether the focus is on nothing, or on the view as a whole. */
+/** Returns true if no specific control has focus. */
 function isFocusFree(): boolean {
   const { activeElement } = document
   return (
@@ -99,7 +99,7 @@ function isFocusFree(): boolean {
   )
 }
 
-/** The failure at the cursor, as it is told beside the editor. */
+/** Formats the error at the cursor the same way as the results pane. */
 function failureOf(
   { value }: CursorValue,
   expressions: readonly EvaluatedExpression[],
@@ -139,7 +139,7 @@ function overlayOf(
   }
 }
 
-/** Names of a policy's variables, as they are being typed. */
+/** Extracts a policy's variable names from YAML that may be incomplete. */
 function variableNames(text: string): readonly string[] {
   const block =
     /^ *variables:[^\n]*\n((?:[ \t]*-[^\n]*\n?|[ \t]+[^\n]*\n?|\n)*)/m.exec(text.slice(0, 100_000))?.[1] ?? ''

@@ -10,15 +10,15 @@ import styles from './Scratchpad.module.css'
 import type { Evaluation } from './useEvaluation.ts'
 
 export interface ResultsProps {
-  /** Of the kind that is chosen; null where none is, or it is not read. */
+  /** The schema of the selected kind. Null if no kind is selected or the schema has not loaded. */
   readonly schema: KindSchema | null
   readonly evaluation: Evaluation
-  /** What the request lacks, in words; empty where it is whole. */
+  /** Describes what the request is missing. Empty if the request is complete. */
   readonly lack: string
   readonly isEmpty: boolean
 }
 
-/** What each expression evaluates to, with the values of its parts, its cost and what is wrong with it. */
+/** Shows each expression's result, intermediate values, cost and errors. */
 export function Results({ schema, evaluation: { answer, error, isOutdated }, lack, isEmpty }: ResultsProps) {
   if (isEmpty)
     return (
@@ -86,7 +86,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
   )
 }
 
-/** What is left where the cluster does not show the object. */
+/** Appended to the error if reading the object is forbidden. */
 const writeItself = '. To enter the object manually, select YAML in the Object menu.'
 
 interface ExpressionProps extends Pick<ResultsProps, 'schema'> {
@@ -147,13 +147,13 @@ function ResultChip({
   return <Chip meaning={boolMeaning(field, result.text)}>{result.text}</Chip>
 }
 
-/** False refuses only where it is a validation. */
+/** Only a validation denies the request when it evaluates to false. */
 function boolMeaning(field: string, text: string): Meaning | undefined {
   if (!/validations\[\d+\]\.expression$/.test(field)) return undefined
   return text === 'true' ? 'good' : text === 'false' ? 'bad' : undefined
 }
 
-/** Values are as long as their objects; so much of one is read. */
+/** Longer values are truncated. */
 const longestValue = 4000
 
 function ResultText({ expression, schema }: ExpressionProps) {

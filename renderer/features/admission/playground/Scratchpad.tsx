@@ -25,17 +25,17 @@ export interface ScratchpadProps {
   readonly question: AdmissionQuestion
   readonly onScratch: (part: Partial<ScratchPlace>) => void
   readonly onQuestion: (part: Partial<AdmissionQuestion>) => void
-  /** Behind the controls. */
+  /** Rendered at the end of the toolbar. */
   readonly children?: ReactNode
 }
 
-/** An expression or a policy that is being written, evaluated against a request as it is typed. */
+/** Evaluates an expression or policy against a request as the user types. */
 export function Scratchpad(props: ScratchpadProps) {
   const { context, scratch, question, onScratch, onQuestion } = props
   const discovery = useDiscovery(context)
   const home = useContextEntry(context)?.namespace || 'default'
   const wanted = resolveRequest(question, { discovery, home })
-  // What needs no object is evaluated all the same.
+  // Expressions that need no object are still evaluated if the kind is missing.
   const asked: ResolvedRequest =
     wanted.type === 'question' && wanted.lacksKind !== undefined ? { type: 'missing', what: 'kind' } : wanted
   const stored = useStoredPolicy(context, scratch)
@@ -119,7 +119,7 @@ export function Scratchpad(props: ScratchpadProps) {
   )
 }
 
-/** Schema of the kind of parameter that a policy names. */
+/** Loads the schema of a policy's `paramKind`. */
 function useParamSchema(context: ContextId, discovery: Discovery | null, policy: string): KindSchema | null {
   const wanted = useMemo(() => paramKindOf(policy), [policy])
   const info =
@@ -160,7 +160,7 @@ function WrittenObject({
   )
 }
 
-/** A request for what can be evaluated without an object. */
+/** Builds a request without an object, for expressions that do not need one. */
 function requestWithout(question: AdmissionQuestion, home: string) {
   const { operation, resource, subresource, namespace, user, assumeWebhooks } = question
   return {

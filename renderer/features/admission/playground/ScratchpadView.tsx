@@ -9,11 +9,11 @@ export interface ScratchpadViewProps {
   readonly question: AdmissionQuestion
 }
 
-/** A scratchpad whose address holds all that is written and chosen in it. */
+/** A Playground that stores all of its state in the URL. */
 export function ScratchpadView({ context, scratch, question }: ScratchpadViewProps) {
   const asked: AdmissionQuestion =
     question.object.type === 'unknown' ? { ...question, object: { type: 'stored' } } : question
-  // Two changes of one press build on each other, before the address comes back.
+  // One click can make two changes before the URL updates, so accumulate them in a ref.
   const latest = useRef({ scratch, question: asked })
   latest.current = { scratch, question: asked }
   const go = (replace: boolean) => {

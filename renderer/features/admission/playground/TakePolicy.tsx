@@ -16,7 +16,7 @@ const types = [
   { id: 'policy', label: 'policy' },
 ] as const
 
-/** What is written: one expression, or a policy, which may be one of the cluster to begin with. */
+/** Switches between expression and policy input, and imports a policy from the cluster. */
 export function TakePolicy({ context, scratch, onScratch, onQuestion }: TakePolicyProps) {
   const discovery = useDiscovery(context)
   const policies = useStream('admission.policies', { context }).value?.policies ?? []

@@ -1,9 +1,9 @@
-/** What one expression may cost on the server (PerCallLimit of apiserver/pkg/apis/cel/config.go). */
+/** The API server's cost limit per expression (PerCallLimit in apiserver/pkg/apis/cel/config.go). */
 export const mostCost = 1_000_000
 
 const numbers = new Intl.NumberFormat('en-US')
 
-/** How much of the limit is spent, in percent; what costs anything shows. */
+/** Returns the cost as a percentage of the limit. A nonzero cost is at least 1, so it stays visible. */
 export function costShare(cost: number): number {
   return Math.min(100, cost === 0 ? 0 : Math.max(1, (cost / mostCost) * 100))
 }
@@ -20,7 +20,7 @@ const lists: Readonly<Record<string, string>> = {
   mutations: 'Mutation',
 }
 
-/** `spec.validations[0].messageExpression` as `Validation 1 · message`. */
+/** Formats `spec.validations[0].messageExpression` as `Validation 1 · message`. */
 export function fieldTitle(field: string): string {
   const match = /^spec\.(\w+)\[(\d+)\]\.(.*)$/.exec(field)
   const list = lists[match?.[1] ?? '']

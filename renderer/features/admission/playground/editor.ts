@@ -26,11 +26,11 @@ import { celTokens } from '#shared/admission/model/celTokens.ts'
 import { visibleText } from '#shared/kube/index.ts'
 import { type IssueMark, partAround, type ValuePart } from './hints.ts'
 
-/** What is shown over the text. */
+/** The evaluation results that decorate the text. */
 export interface Overlay {
   readonly issues: readonly IssueMark[]
   readonly parts: readonly ValuePart[]
-  /** Texts at line ends, by the offset of the end. */
+  /** Inline hints, keyed by the offset of the line end. */
   readonly lines: ReadonlyMap<number, string>
 }
 
@@ -42,12 +42,12 @@ export interface CelEditorSources {
   readonly text: string
   readonly placeholder: string
   readonly onChange: (text: string) => void
-  /** The value at the cursor, and the words it belongs to; null where there is none. */
+  /** Called with the subexpression at the cursor and its value, or null if there is none. */
   readonly onValue: (value: CursorValue | null) => void
   readonly completions: () => CompletionSources
 }
 
-/** What the part at the cursor comes to, or why it comes to nothing. */
+/** The value or error of the subexpression at the cursor. */
 export interface CursorValue {
   readonly name: string
   readonly value: string
@@ -56,7 +56,7 @@ export interface CursorValue {
 
 const setOverlay = StateEffect.define<Overlay>()
 
-/** An editor of an expression, or of a policy with its expressions, that shows what they evaluate to. */
+/** An editor for a CEL expression or a policy that shows evaluated values inline. */
 export class CelEditor extends TextEditor {
   readonly #type: CelEditorSources['type']
 
@@ -72,7 +72,7 @@ export class CelEditor extends TextEditor {
       bracketMatching(),
       placeholder(hint),
       EditorView.lineWrapping,
-      // The innermost mark has the last word on the colour: the language of the file knows no expressions.
+      // The innermost mark determines the color, so CEL highlighting must nest inside YAML highlighting.
       Prec.highest(wordsOf(type)),
       overlayField,
       valueTooltip,
@@ -97,7 +97,7 @@ export class CelEditor extends TextEditor {
     if (isFirst) this.#showFirst(text)
   }
 
-  /** Of a policy that was taken its first expression is what one looks for. */
+  /** Scrolls an imported policy to its first expression. */
   #showFirst(text: string): void {
     const [first] = placesOf(this.#type, text)
     if (this.#type === 'expression' || first === undefined) return
@@ -120,7 +120,6 @@ function placesOf(type: 'expression' | 'policy', text: string): readonly Express
   return type === 'expression' ? [wholePlace(text)] : expressionPlaces(text)
 }
 
-/** The words of expressions in their colours. */
 function wordsOf(type: 'expression' | 'policy'): Extension {
   return StateField.define<DecorationSet>({
     create: state => wordMarks(placesOf(type, state.doc.toString())),
@@ -130,7 +129,7 @@ function wordsOf(type: 'expression' | 'policy'): Extension {
   })
 }
 
-/** So many words have a colour; a longer text is none that is read. */
+/** Tokens beyond this limit are not highlighted. */
 const mostWords = 20_000
 
 function wordMarks(places: readonly ExpressionPlace[]): DecorationSet {
@@ -149,7 +148,7 @@ function wordMarks(places: readonly ExpressionPlace[]): DecorationSet {
   return Decoration.set(marks, true)
 }
 
-/** A value behind a line. It is told again at the cursor and in the results. */
+/** An inline value at the end of a line. It is hidden from screen readers, because the results repeat it. */
 class ValueHint extends WidgetType {
   readonly text: string
 
@@ -176,7 +175,7 @@ interface Shown {
   readonly marks: DecorationSet
 }
 
-/** Values and marks stay until the text changes under them; the next answer brings others. */
+/** An edit clears the values. The decorations remain until the next evaluation replaces them. */
 const overlayField = StateField.define<Shown>({
   create: () => ({ overlay: noOverlay, marks: Decoration.none }),
   update: (shown, transaction) => {

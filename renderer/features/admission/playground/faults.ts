@@ -2,12 +2,12 @@ import type { EvaluatedExpression, KindSchema } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 
-/** What went wrong, without the expression in which it did. */
+/** Strips the "expression '…' resulted in error" prefix from a message. */
 export function faultOf(message: string): string {
   return /^expression '.*' resulted in error: (?<fault>.+)$/s.exec(message)?.groups?.fault ?? message
 }
 
-/** Why an expression fails, with what the schema or the values say of it. */
+/** Formats an evaluation error, adding a field suggestion or the operand types if available. */
 export function failureInWords(
   told: string,
   expression: Pick<EvaluatedExpression, 'source' | 'parts'>,
@@ -24,7 +24,10 @@ export function failureInWords(
   return operands === null ? message : `${message}: ${operands}`
 }
 
-/** `string + int`: the types of the operands of the innermost part that fails; null where they are not known. */
+/**
+ * Describes the operand types of the innermost failing subexpression, e.g. `string + int`. Returns null if
+ * they are unknown.
+ */
 function operandsOf(
   message: string,
   { source, parts }: Pick<EvaluatedExpression, 'source' | 'parts'>,
@@ -48,7 +51,7 @@ function operandsOf(
   return `${types[0]} ${operator} ${types[1]}`
 }
 
-/** Type of a value, as it is written. */
+/** Infers a value's CEL type from its literal text. */
 function typeOf(text: string): string | null {
   if (/^["']/.test(text)) return 'string'
   if (text === 'true' || text === 'false') return 'bool'

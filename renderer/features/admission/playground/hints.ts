@@ -4,37 +4,37 @@ import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { excerpt } from '#shared/text/index.ts'
 import { faultOf } from './faults.ts'
 
-/** A value that stands at the end of a line, with the words it belongs to. */
+/** A path and its value, shown at the end of a line. */
 export interface LineHint {
-  /** Offset in the text of the last character it is about. */
+  /** The document offset of the path's last character. */
   readonly at: number
   readonly name: string
   readonly value: string
 }
 
-/** A part of the text with its value. */
+/** A subexpression's range in the document and its value. */
 export interface ValuePart {
   readonly start: number
   readonly end: number
   readonly value: string
-  /** It is no value, but why there is none. */
+  /** True if `value` is an error message. */
   readonly isError: boolean
 }
 
-/** A path such as `object.spec.containers[0].image`, whose value says most in the fewest words. */
+/** Matches a field path such as `object.spec.containers[0].image`. */
 const pathPattern = /^[A-Za-z_]\w*(?:\??\.\w+|\[[^[\]]{1,60}\])+$/
 const longestValue = 48
-/** Lists and maps that are longer say less than what is in them. */
+/** Longer lists and maps get no hint. */
 const longestCollection = 24
 const mostHints = 3
 
-/** Values of paths in an expression, the longest path of those that begin at the same place. */
+/** Returns hints for the field paths in an expression, keeping the longest path at each start offset. */
 export function hintsOf(expression: EvaluatedExpression, place: ExpressionPlace): readonly LineHint[] {
   if (place.source !== expression.source) return []
   const longest = new Map<number, { readonly end: number; readonly text: string }>()
   for (const { start, end, text } of expression.parts) {
     if (!pathPattern.test(expression.source.slice(start, end))) continue
-    // Why there is no value is told once, beside the editor.
+    // Errors are shown in the results pane instead.
     if (isErrorOf(expression, text)) continue
     if ((longest.get(start)?.end ?? -1) < end) longest.set(start, { end, text })
   }
@@ -47,12 +47,12 @@ export function hintsOf(expression: EvaluatedExpression, place: ExpressionPlace)
   })
 }
 
-/** Whether the text of a part is the error of the whole. */
+/** Returns whether a subexpression's text is the error message of the whole expression. */
 function isErrorOf({ result }: EvaluatedExpression, text: string): boolean {
   return result.type === 'error' && text === faultOf(result.message)
 }
 
-/** Texts at the ends of lines, by the offset of the line's end. */
+/** Returns the hint text for each line, keyed by the offset of the line end. */
 export function lineTexts(text: string, hints: readonly LineHint[]): ReadonlyMap<number, string> {
   const lines = new Map<number, LineHint[]>()
   for (const hint of hints) {
@@ -72,7 +72,7 @@ export function lineTexts(text: string, hints: readonly LineHint[]): ReadonlyMap
   )
 }
 
-/** All parts with their values as places of the text. */
+/** Maps each subexpression and its value to a range in the document. */
 export function valueParts(expression: EvaluatedExpression, place: ExpressionPlace): readonly ValuePart[] {
   if (place.source !== expression.source) return []
   return expression.parts
@@ -85,7 +85,7 @@ export function valueParts(expression: EvaluatedExpression, place: ExpressionPla
     }))
 }
 
-/** The smallest part around an offset; null outside of all. */
+/** Returns the smallest subexpression that contains the offset, or null. */
 export function partAround(parts: readonly ValuePart[], offset: number): ValuePart | null {
   let smallest: ValuePart | null = null
   for (const part of parts) {
@@ -95,7 +95,7 @@ export function partAround(parts: readonly ValuePart[], offset: number): ValuePa
   return smallest
 }
 
-/** A place of the text that is wrong. */
+/** A compile error and its range in the document. */
 export interface IssueMark {
   readonly start: number
   readonly end: number

@@ -1,13 +1,11 @@
-/** Kind of the parameters of a policy. */
 export interface ParamKind {
   readonly apiVersion: string
   readonly kind: string
 }
 
-/** So much of a policy is looked at, in characters. */
 const longestLook = 100_000
 
-/** The kind of parameter that a policy names, as it is being typed; null where it names none. */
+/** Extracts `paramKind` from policy YAML that may be incomplete. Returns null if it is not set. */
 export function paramKindOf(text: string): ParamKind | null {
   const block = /^( *)["']?paramKind["']?:([^\n]*\n?(?:\1[ \t]+[^\n]*\n?)*)/m.exec(
     text.slice(0, longestLook),

@@ -6,17 +6,16 @@ import type { Scratch, ScratchAnswer, TraceQuestion } from '#shared/ipc/index.ts
 import type { ContextId } from '#shared/kube/index.ts'
 
 export interface Evaluation {
-  /** The last answer: it stays in sight while the next is made. */
+  /** The latest result. It is kept while the next evaluation runs. */
   readonly answer: ScratchAnswer | null
   readonly error: AppErrorBody | null
-  /** What is written or asked has changed since. */
+  /** True if the input or the request has changed since `result` was computed. */
   readonly isOutdated: boolean
 }
 
-/** Typing settles for this long before it is evaluated, in milliseconds. */
 const settle = 200
 
-/** Evaluates what is written against a request, again whenever one of them changes. */
+/** Evaluates the input against a request, and re-evaluates when either changes. */
 export function useEvaluation(
   context: ContextId,
   scratch: Scratch | null,

@@ -5,12 +5,12 @@ import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
 export interface StoredPolicy {
-  /** Its YAML; null while it is not read. */
+  /** The policy's YAML, or null until it has loaded. */
   readonly text: string | null
   readonly problem: string | null
 }
 
-/** The policy that a scratchpad starts from, as long as nothing else is written in it. */
+/** Loads the policy imported into the Playground, unless the user has entered other text. */
 export function useStoredPolicy(context: ContextId, { type, text, from }: ScratchPlace): StoredPolicy {
   const isWanted = type === 'policy' && text === '' && from !== ''
   const inventory = useStream('admission.policies', isWanted ? { context } : null).value

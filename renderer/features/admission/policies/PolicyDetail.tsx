@@ -25,7 +25,7 @@ interface PolicyDetailProps {
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
   readonly run: PolicyResults | null
-  /** The binding and rules that the address selects. */
+  /** The binding and rules that the URL selects. */
   readonly marked: PolicySelection | undefined
   readonly constraint: CatalogBinding | undefined
 }

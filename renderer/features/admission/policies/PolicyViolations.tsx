@@ -11,7 +11,7 @@ import { canAudit, type PolicyResults, type Violations, violationsOf, violations
 
 const query = { start: 0, count: 5 }
 
-/** The audit that this view shares with the Violations view. */
+/** The key of the audit run, which is shared with the Violations view. */
 const auditPlace = (context: ContextId): string => `${context} view`
 
 export function usePolicyResults(context: ContextId): PolicyResults {

@@ -19,7 +19,7 @@ interface ManifestInputProps {
   readonly focusCount: number
 }
 
-/** Longer manifests are not parsed in the page, so no field is marked in them. */
+/** Longer manifests are not parsed in the renderer, so no field is marked in them. */
 const maxMarkedLength = 100_000
 const placeholder = 'Paste one object as YAML or JSON.\nOnly Dry run sends it to the cluster.'
 

@@ -33,7 +33,8 @@ export function PodAdmission({ context, objectRef }: AdmissionTabProps): ReactNo
   const ownPolicies = [...ownSteps.policies, ...ownSteps.rules]
   const { policies, rules, webhooks } = matchingSteps(steps)
   const podSecurity = steps.filter(step => step.kind === 'PodSecurity' && stepState(step) !== 'notMatched')
-  // An engine's unreadable policies are not a gap. They only make its webhook unknown.
+  // Unreadable engine policies are not reported in `gaps`. They only make the engine's webhook outcome
+  // unknown.
   const isComplete = gaps.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
   const links = { context, discovery: null, namespace: objectRef.namespace }
   const list = (label: string, all: readonly TraceStep[]): ReactNode => (

@@ -18,9 +18,9 @@ export interface RequestBarProps {
   readonly onChange: (part: Partial<AdmissionQuestion>) => void
   /** Shows the controls that select an object. */
   readonly hasObject: boolean
-  /** Shows Assume webhooks. */
+  /** Shows the "Assume webhooks" menu. */
   readonly hasWebhooks?: boolean
-  /** Actions, at the right. */
+  /** Action buttons, aligned to the right. */
   readonly children: ReactNode
 }
 

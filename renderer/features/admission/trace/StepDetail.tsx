@@ -17,7 +17,7 @@ interface StepDetailProps {
   readonly children?: ReactNode
 }
 
-/** The evidence for a step's result. If expressions failed, the others are folded. */
+/** Shows the evidence for a step's result. If any expression failed, the others are collapsed. */
 export function StepDetail({ compared: { step, predicted, differs }, links, children }: StepDetailProps) {
   const { expressions = [], evidence = [], branches = [], status } = step
   const failed = expressions.filter(({ field }) => evidence.some(each => each.field === field))

@@ -21,7 +21,10 @@ interface StepListProps {
   readonly children: ReactNode
 }
 
-/** The steps of a trace. Row keys move through steps and folds, and expand the step that they reach. */
+/**
+ * Lists the steps of a trace. Keyboard navigation moves through steps and collapsed groups, and expands the
+ * focused step.
+ */
 export function StepList({ groups, links, selected, onSelect, renderDetail, children }: StepListProps) {
   const current = useRef<HTMLElement | null>(null)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {

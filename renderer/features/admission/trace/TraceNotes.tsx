@@ -13,7 +13,7 @@ interface TraceNotesProps {
   readonly differences: readonly string[]
 }
 
-/** Folds for everything in a trace that does not belong to one step. */
+/** Collapsible sections for the parts of a trace that do not belong to a single step. */
 export function TraceNotes({ trace, differences }: TraceNotesProps) {
   const annotations = Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`)
   const notes: readonly (readonly [noun: string, lines: readonly string[]])[] = [

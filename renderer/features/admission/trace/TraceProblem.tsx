@@ -30,7 +30,7 @@ export function TraceProblem({ request: { resolved, state } }: { readonly reques
   return isSlow ? <EmptyState title={`Loading admission configuration${progress}`} /> : null
 }
 
-/** What is wrong with the manifest, and where. */
+/** Formats a manifest error with its position. */
 export function invalidMessage(
   resolved: ResolvedRequest,
   { error, field, line, column }: Extract<TraceView, { readonly state: 'invalid' }>,

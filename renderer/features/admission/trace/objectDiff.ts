@@ -64,9 +64,9 @@ export function linesOfTrace(objects: Objects, changes: readonly ChangingStep[])
 }
 
 interface LineAuthors {
-  /** By line of the last object, from 1. */
+  /** Maps each 1-based line of the last object to the step that added it. */
   readonly writers: ReadonlyMap<number, number>
-  /** By line of the first object, from 1. */
+  /** Maps each 1-based line of the first object to the step that removed it. */
   readonly removers: ReadonlyMap<number, number>
 }
 
@@ -182,7 +182,10 @@ interface LineMark {
   readonly label: string
 }
 
-/** The marks by index into `lines`, which end with `object`. A missing field marks its closest parent. */
+/**
+ * Returns the marks keyed by index into `lines`, a diff that results in `object`. A missing field marks its
+ * closest parent.
+ */
 export function markedLines(
   lines: readonly DiffLine[],
   object: unknown,

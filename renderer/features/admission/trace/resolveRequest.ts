@@ -16,11 +16,10 @@ export type ResolvedRequest =
 
 export interface ResolveOptions {
   readonly discovery: Discovery | null
-  /** The default namespace. */
   readonly home: string
 }
 
-/** Completes the request in an address. The manifest's kind and namespace take precedence. */
+/** Completes the request from a URL. The manifest's kind and namespace take precedence. */
 export function resolveRequest(
   question: AdmissionQuestion,
   { discovery, home }: ResolveOptions,

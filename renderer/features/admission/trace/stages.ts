@@ -74,7 +74,7 @@ function stageOf({ phase, kind }: TraceStep, isBeforeValidation: boolean): Stage
   return isBeforeValidation ? 'plugins' : 'validation'
 }
 
-/** The first state that occurs in a stage gives its summary. */
+/** In priority order: the first state present in a stage determines its summary. */
 const summaries: readonly (readonly [StepState, (count: number) => string])[] = [
   ['denied', count => `${count} denied`],
   ['mayDeny', count => `${count} may deny`],

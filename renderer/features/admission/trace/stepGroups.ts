@@ -42,7 +42,7 @@ export function groupSteps(steps: readonly ComparedStep[], isKindOnly: boolean):
   })
 }
 
-/** An engine's rules: those with an effect, and folds for the others. */
+/** Groups an engine's rules. Rules with an effect are expanded, and the others are collapsed. */
 export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[] {
   const groups = groupSteps(rules, false)
   const shown = groups.filter(({ isFolded }) => !isFolded).flatMap(({ steps }) => steps)

@@ -4,7 +4,7 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
-/** What is needed to link the names in a step. */
+/** The context needed to build a step's links. */
 export interface StepLinks {
   readonly context: ContextId
   readonly discovery: Discovery | null
@@ -12,7 +12,7 @@ export interface StepLinks {
   readonly namespace: string
 }
 
-/** The address of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
+/** Returns the URL of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
 export function stepAddress(step: TraceStep, links: StepLinks): string | undefined {
   const { context } = links
   if (step.origin !== undefined)

@@ -21,8 +21,8 @@ export interface Verdict {
 }
 
 /**
- * The verdict of a request. A workload is only as healthy as its Pods.
- * @param subject what the headline is about, such as `Deployment` or `request`
+ * Returns the verdict for a request. A workload's verdict includes that of its Pods.
+ * @param subject the subject of the headline, such as `Deployment` or `request`
  */
 export function verdictOf(trace: Trace, subject: string): Verdict {
   const own = ownVerdict(trace, subject)
@@ -82,7 +82,10 @@ export function ownVerdict(trace: Trace, subject: string): Verdict {
   return result('unknown', `Unknown: depends on ${counted(unknown.length, noun)}`)
 }
 
-/** The verdict for a kind without an object: a denial of every such request, or what can match. */
+/**
+ * Returns the verdict for a kind without an object: either an unconditional denial or a count of possible
+ * matches.
+ */
 export function kindVerdict(trace: Trace, kind: string): Verdict {
   const own = ownVerdict(trace, 'request')
   if (trace.verdict === 'denied') return { ...own, headline: `This request is denied for any ${kind}` }

@@ -14,7 +14,7 @@ export interface CallStationsProps {
   readonly entry: WebhookEntry
 }
 
-/** The way of a call, station by station: address, trust, Service, slices, Pods. */
+/** Shows each hop of a webhook call: URL, CA bundle, Service, EndpointSlices and Pods. */
 export function CallStations({ context, entry }: CallStationsProps) {
   const { path, webhook } = entry
   const { service } = path

@@ -18,7 +18,7 @@ export interface WebhookDetailProps {
   readonly entry: WebhookEntry
 }
 
-/** Everything of one webhook: its rules, where its calls go, what is wrong. */
+/** Shows a webhook's status, problems, rules and connection path. */
 export function WebhookDetail({ context, entry }: WebhookDetailProps) {
   const { webhook } = entry
   return (

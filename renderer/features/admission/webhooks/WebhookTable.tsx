@@ -16,7 +16,7 @@ export interface WebhookTableProps {
   readonly webhooks: readonly WebhookEntry[]
   readonly statuses: WebhookStatuses
   readonly selected: string | null
-  /** The row that the address selects. It is scrolled into view. */
+  /** The row that the URL selects. It is scrolled into view. */
   readonly linked: string | null
   readonly onSelect: (id: string) => void
   readonly onOpen: (entry: WebhookEntry) => void
@@ -37,7 +37,7 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
   { phase: 'validating', title: 'Validating · called in parallel' },
 ]
 
-/** One row a webhook, in calling order. Arrow keys and `j` `k` `g` `G` walk through the rows. */
+/** Lists webhooks in call order. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, onOpen }: WebhookTableProps) {
   const place = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
@@ -70,7 +70,7 @@ export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, o
     <div className={styles.scroller}>
       <table
         className={styles.table}
-        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: its rows are chosen, which makes it a grid
+        // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table with selectable rows is a grid
         role="grid"
         aria-label="Webhooks in call order"
         ref={place}

@@ -38,7 +38,7 @@ const tabs = [
   { id: 'backends', title: 'Conversion webhooks and APIServices' },
 ]
 
-/** The servers that the API server calls. */
+/** Shows admission webhooks, conversion webhooks and APIServices. */
 export function WebhooksView({ context, selection }: WebhooksViewProps) {
   const [tab, setTab] = useState('admission')
   // A link to a webhook opens the tab that lists it.
@@ -63,13 +63,13 @@ export function WebhooksView({ context, selection }: WebhooksViewProps) {
   )
 }
 
-/** The webhooks of a context in calling order, with certificates, endpoints and problems, live. */
+/** A live list of a context's webhooks in call order, with certificates, endpoints and problems. */
 function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
   const { value, error } = useStream('admission.webhooks', { context })
   if (value === null) {
     return <Pending what="webhooks" error={error} />
   }
-  // An empty view says by itself what it lacks.
+  // The empty state reports load errors itself, so it needs no banners.
   return (
     <div className={styles.view}>
       {value.webhooks.length === 0 ? (
@@ -159,7 +159,7 @@ const operationOptions = [
 
 function WebhookToolbar({ inventory, filter, onChange, shown, statuses }: WebhookToolbarProps) {
   const { webhooks, namespaces } = inventory
-  // The figures follow all that is chosen beside them.
+  // The status counts respect all other filters.
   const fitting = shownWebhooks(webhooks, { ...filter, only: 'all' })
   const broken = fitting.filter(entry => severityOf(entry, statuses) === 'broken').length
   const atRisk = fitting.filter(entry => severityOf(entry, statuses) === 'atRisk').length

@@ -3,24 +3,23 @@ import { actsOn, requestLimitSeconds, secondsOf } from '#shared/admission/invent
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** What the list of webhooks is narrowed to. */
 export interface WebhookFilter {
   readonly text: string
-  /** Empty: any. */
+  /** Empty matches any operation. */
   readonly operation: string
-  /** `resource` or `resource.group`, with `/subresource`; empty: any. */
+  /** `resource` or `resource.group`, optionally with `/subresource`. Empty matches any resource. */
   readonly resource: string
-  /** Empty: any. */
+  /** Empty matches any namespace. */
   readonly namespace: string
   readonly only: 'all' | 'broken' | 'atRisk'
 }
 
 export const noFilter: WebhookFilter = { text: '', operation: '', resource: '', namespace: '', only: 'all' }
 
-/** Resources that people ask for whether or not a rule names them. */
+/** Always offered in the filter, even if no rule names them. */
 const always = ['pods', 'services', 'configmaps', 'secrets', 'namespaces', 'deployments.apps']
 
-/** Every resource that a rule names, and the usual ones, sorted. */
+/** Returns the common resources and every resource named by a rule, sorted. */
 export function resourceChoices(webhooks: readonly WebhookEntry[]): readonly string[] {
   const choices = new Set(always)
   for (const { webhook } of webhooks) {
@@ -73,7 +72,7 @@ function wordsOf(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/).filter(Boolean)
 }
 
-/** What stands in the row of a webhook, its problems among it. */
+/** Returns the searchable text of a webhook's row, including its problems. */
 function writtenText(entry: WebhookEntry): string {
   const { webhook, path, certificate, endpoint, problems } = entry
   const labels = [certificate.label, endpoint.label, ...problems.map(problem => problem.label)].join(' ')
@@ -81,8 +80,8 @@ function writtenText(entry: WebhookEntry): string {
   return `${names} ${webhook.failurePolicy.value} ${labels}`.toLowerCase()
 }
 
-// Who looks for a resource also means the webhooks whose wildcards take it in. A rule for
-// everything covers what the list of resources offers, for there the server's kinds are not named.
+// Returns the resources that a webhook matches through wildcards, so that a search finds it. A match-all rule
+// lists no resources in `covers`, so it uses all resource choices.
 function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
   const all = webhook.rules.some(
     rule => rule.resources.some(each => each === '*' || each === '*/*') && rule.apiGroups.includes('*'),
@@ -90,14 +89,14 @@ function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly Webh
   return [...covers, ...(all ? resourceChoices(webhooks) : [])].join(' ').toLowerCase()
 }
 
-/** How many of those shown have the typed words only by a wildcard; empty when none. */
+/** Reports how many webhooks match the search text only through a wildcard. Empty if none do. */
 export function wildcardsInWords(shown: readonly WebhookEntry[], filter: WebhookFilter): string {
   const words = wordsOf(filter.text)
   const count = shown.filter(entry => !words.every(word => writtenText(entry).includes(word))).length
   return count === 0 ? '' : `${count} matched by a wildcard rule`
 }
 
-/** `10 webhooks`, or `3 of 10 webhooks` where a filter hides some. */
+/** Returns `10 webhooks`, or `3 of 10 webhooks` if the filter hides some. */
 export function shownInWords(shown: number, total: number): string {
   const whole = counted(total, 'webhook')
   return shown === total ? whole : `${shown} of ${whole}`
@@ -112,20 +111,20 @@ function takesRequest({ webhook }: WebhookEntry, { operation, resource }: Webhoo
   }
   const operations = operation === '' ? ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] : [operation]
   return operations.some(each =>
-    // Whether the kind is namespaced is not known here: either scope will do.
+    // The resource's scope is unknown here, so accept either.
     [true, false].some(namespaced =>
       actsOn(webhook, { operation: each, version: '', ...partsOf(resource), namespaced }),
     ),
   )
 }
 
-// Cluster-scoped requests are in no namespace; an unknown reach may well hold it.
+// Webhooks for only cluster-scoped kinds never match a namespace. An unknown namespace list matches any.
 function reaches({ reach }: WebhookEntry, namespace: string): boolean {
   if (namespace === '') return true
   return reach.namespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))
 }
 
-/** Why no webhook is shown. The typed filter is named where it alone, or it too, is the reason. */
+/** Explains which filters caused the empty result. */
 export function nothingInWords(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
   const text = filter.text.trim()
   if (text === '') return 'No webhook matches the selected filters.'
@@ -141,7 +140,10 @@ export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'bro
   return status === 'slow' || entry.problems.some(({ id }) => id !== 'unchecked') ? 'atRisk' : 'fine'
 }
 
-/** What the mutating webhooks shown may cost a request, once one is chosen; else empty. */
+/**
+ * Describes the total timeout of the mutating webhooks. Empty unless a resource and an operation are
+ * selected.
+ */
 export function waitingInWords(shown: readonly WebhookEntry[], filter: WebhookFilter): string {
   if (filter.resource === '' || filter.operation === '') return ''
   const mutating = shown.filter(entry => entry.webhook.phase === 'mutating')

@@ -19,7 +19,7 @@ import type { LogActions } from '../useLogActions.ts'
 import styles from './LineDetail.module.css'
 import { WholeLine } from './WholeLine.tsx'
 
-/** One line in full: when, where from, its members if it is JSON, and all of its text. */
+/** Shows a log line's timestamp, source, JSON fields and full text. */
 export function LineDetail(props: LogParts) {
   const { cursor, actions } = props
   const { entry } = cursor

@@ -8,7 +8,7 @@ export interface WholeLineProps {
   readonly number: number
 }
 
-/** A line that is too long to stand among others. Only what is in sight of it is laid out. */
+/** Loads the full text of a truncated line. Only the visible chunks are laid out. */
 export function WholeLine({ session, number }: WholeLineProps) {
   const { value, error, again } = useCall('logs.line', { session, number })
   const isLate = useLater(200)
@@ -27,10 +27,10 @@ export function WholeLine({ session, number }: WholeLineProps) {
       <div>
         <Button onPress={() => void copyText(value, 'the whole line')}>Copy all</Button>
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable */}
       <section className={styles.whole} aria-label="Full line" tabIndex={0}>
         {chunksOf(value).map((chunk, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: pieces of one text, in order
+          // biome-ignore lint/suspicious/noArrayIndexKey: chunks are identified by position
           <pre key={index} className={styles.chunk}>
             {chunk}
           </pre>

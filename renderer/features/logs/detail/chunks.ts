@@ -1,7 +1,7 @@
-/** Characters of a piece: laid out at once in far less than a frame. */
+/** Small enough to lay out well within one frame. */
 const size = 2000
 
-/** A long text in pieces, none of which begins within a character. */
+/** Splits text into chunks without breaking surrogate pairs. */
 export function chunksOf(text: string): readonly string[] {
   const chunks: string[] = []
   for (let from = 0; from < text.length; ) {

@@ -3,38 +3,35 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogEntry, LogView, PodLogFrame } from '#shared/ipc/index.ts'
 
-/** What is known of all lines, without the lines themselves. */
+/** A frame's metadata, without its lines. */
 export type LogFacts = Omit<PodLogFrame, 'entries' | 'start'>
 
-/** What the page is told of the reading of logs. */
 export interface LogState {
-  /** Null before the first answer. */
+  /** Null until the first frame arrives. */
   readonly facts: LogFacts | null
-  /** Why the reading ended or could not begin. */
+  /** The error that ended the stream or prevented it from starting. */
   readonly error: AppErrorBody | null
 }
 
-/** Between two tellings of what only counts on, in milliseconds. */
+/** The minimum interval between updates that change only counters. */
 const pace = 250
 
-/** Where changes of the view go to. */
 interface Opened {
   update(update: { readonly view: LogView }): void
 }
 
-/** A frame, and whether its places are those of the view as it is now. */
 export interface HeldFrame {
   readonly frame: PodLogFrame
-  /** Made before the filter or the pause last changed. */
+  /** True if the frame predates the latest filter or pause change. */
   readonly isBefore: boolean
 }
 
 /**
- * The frames of one reading of logs. Who draws the lines follows every one; the rest of the page
- * is told of what matters at once, and of mere counts four times a second.
+ * Distributes the frames of one log stream. Subscribers receive every frame. `onState` is called immediately
+ * for significant changes and is throttled for counter updates.
  */
 export class LogFeed {
-  /** Names this reading in calls. */
+  /** Identifies this stream in calls to the main process. */
   readonly session: string
   readonly #clock: Clock
   readonly #tell: (state: LogState) => void
@@ -42,9 +39,9 @@ export class LogFeed {
   #view: LogView
   #opened: Opened | null = null
   #held: HeldFrame | null = null
-  /** The view's filter or pause changed since the last frame that knew of it. */
+  /** True if the filter or pause state has changed and no frame reflects that yet. */
   #isChanging = false
-  /** What was asked for last is not there yet. */
+  /** True until a frame arrives for the latest view request. */
   #isPending = false
   #error: AppErrorBody | null = null
   #told: LogState = { facts: null, error: null }
@@ -71,7 +68,7 @@ export class LogFeed {
     return this.#held
   }
 
-  /** Counts up whenever main forgot everything: numbers and places begin anew. */
+  /** Incremented when the stream reopens, which resets line numbers and indexes. */
   get generation(): number {
     return this.#generation
   }
@@ -80,16 +77,16 @@ export class LogFeed {
     this.#opened = opened
   }
 
-  /** Calls for every frame. The answer ends it. */
+  /** Calls the listener for every frame. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** Asks for something else to be shown. */
+  /** Requests a different window, filter, search or pause state. */
   show(change: Partial<LogView>): void {
     const next = { ...this.#view, ...change }
-    // A window moves along as lines make room: the same place asked for again is another one.
+    // Always resend a window, because its contents shift as old lines are evicted.
     if (change.window === undefined && JSON.stringify(next) === JSON.stringify(this.#view)) return
     const isOther =
       next.isPaused !== this.#view.isPaused ||
@@ -100,7 +97,7 @@ export class LogFeed {
     this.#opened?.update({ view: next })
   }
 
-  /** Place of the next line that the search meets, from a place on; null for none. */
+  /** Returns the index of the next search match, starting at `from`, or null if there is none. */
   find(from: number, isBackward: boolean): Promise<number | null> {
     return engine.call('logs.find', { session: this.session, from, isBackward })
   }
@@ -124,7 +121,7 @@ export class LogFeed {
   reopened(): void {
     this.#generation += 1
     this.#held = null
-    // The stream is opened first, and then told what is shown of it.
+    // Defer the listeners, so that the stream is reopened before they update its view.
     queueMicrotask(() => {
       for (const listener of [...this.#listeners]) listener()
     })
@@ -168,7 +165,7 @@ function matters(told: LogFacts | null, next: PodLogFrame | null): boolean {
   )
 }
 
-/** The entry at a place, where the frame has it. */
+/** Returns the entry at an index, or undefined if it is outside the frame. */
 export function entryAt(frame: PodLogFrame | null, place: number): LogEntry | undefined {
   return frame?.entries[place - frame.start]
 }

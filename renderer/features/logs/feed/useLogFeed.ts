@@ -11,7 +11,7 @@ export interface LogRequest {
   readonly target: LogTarget
   readonly options: LogOptions
   readonly filter: LogFilter
-  /** Null: nothing is looked for. */
+  /** Null if there is no search. */
   readonly search: LogSearch | null
 }
 
@@ -20,12 +20,12 @@ export interface Followed extends LogState {
 }
 
 const nothingYet: LogState = { facts: null, error: null }
-/** Until the lines know how many are in sight. */
+/** The window size to use until the grid has measured its viewport. */
 const firstCount = 120
 
 /**
- * Follows logs while the component is mounted. Another filter or search goes to the open stream;
- * another target or other options begin anew.
+ * Follows logs while the component is mounted. Filter and search changes update the open stream. Target and
+ * option changes start a new one.
  */
 export function useLogFeed(request: LogRequest, isActive: boolean): Followed {
   const { context, target, options, filter, search } = request
@@ -34,7 +34,7 @@ export function useLogFeed(request: LogRequest, isActive: boolean): Followed {
   const wanted = useRef({ filter, search })
   wanted.current = { filter, search }
   const [state, setState] = useState<{ readonly feed: LogFeed } & LogState>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for what is followed
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the context, target and options
   const feed = useMemo(() => {
     const made = new LogFeed(
       crypto.randomUUID(),

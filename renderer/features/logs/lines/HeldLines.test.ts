@@ -28,13 +28,13 @@ const line = (number: number): PodLogLine => ({
   isContext: false,
 })
 
-/** Lines by number in a store that lets the oldest go, as main shows them. */
+/** A fake of the main process's log buffer, which evicts its oldest lines. */
 class Store {
   readonly feed: LogFeed
   readonly lines: HeldLines
   first = 0
   end = 1000
-  /** Place of the window among all that the filter ever let through. */
+  /** The window's start among all matching lines, including evicted ones. */
   #start = 0
   #view: LogView = {
     window: { start: 'end', count: 100 },
@@ -93,7 +93,7 @@ class Store {
     }
   }
 
-  /** Sends frames until one is taken; answers the place of the line at the edge. */
+  /** Sends frames until one is accepted, and returns the anchor's new index. */
   send(place: number): number {
     for (let round = 0; round < 20; round++) {
       const frame = this.frame()
@@ -106,7 +106,7 @@ class Store {
   }
 }
 
-/** A store whose end is shown, with the line at a place held. */
+/** Creates a buffer that shows its end and is anchored at the given index. */
 function held(place: number): Store {
   const store = new Store()
   store.lines.adopt(store.frame())

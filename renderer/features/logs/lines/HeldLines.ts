@@ -3,30 +3,30 @@ import { entryAt, type LogFeed } from '../feed/LogFeed.ts'
 import { anywhere, type Bounds, locate } from './locate.ts'
 import { type PlaceRange, windowAround } from './range.ts'
 
-/** A line whose place has to be found anew, because all places moved. */
+/** A line to locate again after the indexes have shifted. */
 interface Sought {
   readonly number: number
-  /** Where it stood. */
+  /** The line's index before the shift. */
   readonly place: number
   readonly bounds: Bounds
-  /** Lines that had made room by then: bounds hold only while no others do. */
+  /** The eviction count when `bounds` was computed. The bounds are invalid once it changes. */
   readonly dropped: number
 }
 
-/** By how many places lines moved, and whether they are those of another filter. */
+/** How far the lines shifted, and whether the filter changed. */
 export interface Taken {
   readonly shift: number
   readonly isOther: boolean
 }
 
 /**
- * The frame that is drawn. While the reader reads, the lines under the eyes stay, wherever their
- * places go: as old lines make room, as the filter changes, and even when main has them no more.
+ * Stores the rendered frame and keeps the visible lines anchored when old lines are evicted or the filter
+ * changes. The lines stay visible even after the main process has evicted them.
  */
 export class HeldLines {
   #feed: LogFeed
   #frame: PodLogFrame | null = null
-  /** Filter of the frame, as text. */
+  /** The frame's filter, serialized as JSON. */
   #filter = ''
   #sought: Sought | null = null
   #isStranded = false
@@ -44,7 +44,7 @@ export class HeldLines {
     return this.#frame?.total ?? 0
   }
 
-  /** What is drawn is not held by main any more. */
+  /** True if the main process has evicted the rendered lines. */
   get isStranded(): boolean {
     return this.#isStranded
   }
@@ -60,20 +60,20 @@ export class HeldLines {
     this.release()
   }
 
-  /** From now on the line at a place stays where it is. */
+  /** Anchors the view to the line at an index. */
   hold(place: number): void {
-    // Main goes on until it hears of it: by then the line may stand elsewhere.
+    // The main process keeps streaming until it receives the new window, so the line may move.
     this.#sought = this.#seek(place)
   }
 
-  /** The line at a place, to be found wherever it goes; null where none is known. */
+  /** Returns null if the line at the index is not loaded. */
   #seek(place: number): Sought | null {
     const number = this.entry(place)?.number
     const dropped = this.#frame?.dropped ?? 0
     return number === undefined ? null : { number, place, bounds: anywhere, dropped }
   }
 
-  /** No line has to stay any more. */
+  /** Clears the anchor. */
   release(): void {
     this.#sought = null
     const waiting = this.#settled
@@ -81,13 +81,13 @@ export class HeldLines {
     for (const resolve of waiting) resolve()
   }
 
-  /** Resolves once places are those that main has. */
+  /** Resolves once the indexes are in sync with the main process. */
   settle(): Promise<void> {
     if (this.#sought === null) return Promise.resolve()
     return new Promise(resolve => this.#settled.push(resolve))
   }
 
-  /** Draws a frame as it is. */
+  /** Accepts a frame without anchoring. */
   adopt(frame: PodLogFrame, shift = 0): Taken {
     const isOther = !this.#isSameFilter
     if (isOther) this.#filter = JSON.stringify(this.#feed.view.filter)
@@ -96,17 +96,17 @@ export class HeldLines {
     return { shift, isOther }
   }
 
-  /** Takes a frame while the line at a place has to stay; null: it waits for another one. */
+  /** Accepts a frame, keeping the line at `index` in position. Returns null if another frame is needed. */
   take(frame: PodLogFrame, place: number): Taken | null {
     if (this.#isStranded && this.#isSameFilter) return null
-    // A new filter is still on its way to the line: what it found so far would be taken for all.
+    // The new filter is still running, so its partial results might not include the anchor yet.
     if (frame.pending !== undefined && !this.#isSameFilter) return null
     const sought = this.#sought ?? this.#seek(place)
     if (sought === null) return this.adopt(frame)
     const { dropped } = frame
     const found = locate(frame, sought.number, sought.dropped === dropped ? sought.bounds : anywhere)
     if (found.type === 'ask') {
-      // Made for a window of before: the one that was asked for since is on its way.
+      // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
       this.#sought = { ...sought, bounds: found.bounds, dropped }
       this.#feed.show({ window: { start: found.start, count: this.#feed.view.window.count } })
@@ -116,7 +116,7 @@ export class HeldLines {
     return this.#isGone(frame, sought.number) ? this.#strand() : this.adopt(frame, found.place - sought.place)
   }
 
-  /** Asks main for what is drawn and some more around it. */
+  /** Requests the visible range plus a margin. */
   askAround(range: PlaceRange): void {
     if (this.#sought !== null || this.#isStranded || this.#frame === null || this.total === 0) return
     const { window } = this.#feed.view
@@ -129,13 +129,13 @@ export class HeldLines {
     return JSON.stringify(this.#feed.view.filter) === this.#filter
   }
 
-  /** A line made room for others, which no filter explains. */
+  /** Returns whether a line was evicted rather than filtered out. */
   #isGone({ start, entries, dropped }: PodLogFrame, number: number): boolean {
     const first = entries[0]?.number ?? Number.MAX_SAFE_INTEGER
     return start === 0 && first > number && dropped > (this.#frame?.dropped ?? 0) && this.#isSameFilter
   }
 
-  /** The lines at hand stay with the reader. */
+  /** Keeps showing the current lines after they have been evicted. */
   #strand(): Taken | null {
     if (this.#frame === null) return null
     const { start, entries } = this.#frame

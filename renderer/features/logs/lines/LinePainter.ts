@@ -8,21 +8,21 @@ import type { PaintedLine } from './PaintedLine.ts'
 import { ending, type Position, positionAt, scrollOf } from './position.ts'
 import { drawnAtEnd, drawnFrom, type PlaceRange } from './range.ts'
 
-/** How lines look, and how high one is that is not wrapped. Pixels. */
+/** Display options, plus the height of an unwrapped line in pixels. */
 export interface PaintedLooks extends LineLooks {
   readonly lineHeight: number
 }
 
-/** What is marked about lines. */
+/** The indexes of the lines to highlight. */
 export interface MarkedPlaces {
   readonly active: number | undefined
   readonly selected: { readonly first: number; readonly last: number } | null
   readonly hit: number | undefined
-  /** The last line before the view was cleared, and when that was. */
+  /** The last line before the view was cleared, and the time it was cleared. */
   readonly cleared: { readonly number: number; readonly at: string } | null
 }
 
-/** Writes lines into elements of its own, and sets the scroll to fit them. */
+/** Renders log lines into pooled DOM elements and keeps the scroll position in sync. */
 export class LinePainter {
   readonly measures: Measures
   readonly #place: LinesPlace
@@ -32,7 +32,6 @@ export class LinePainter {
   #widths: readonly number[] = []
   #longest = 0
 
-  /** @param resized called when there is more or less room */
   constructor(place: LinesPlace, lines: HeldLines, looks: PaintedLooks, resized: () => void) {
     this.#place = place
     this.#pool = new LinePool(place.sheet)
@@ -47,7 +46,7 @@ export class LinePainter {
     this.#pool.clear()
   }
 
-  /** Lines that are not those of before: what was measured does not hold for them. */
+  /** Discards measurements when the lines are replaced. */
   reset(): void {
     this.#longest = 0
     this.#widths = []
@@ -74,14 +73,14 @@ export class LinePainter {
     for (const line of this.#pool.lines) line.tick(now)
   }
 
-  /** Pixels of the line at a place; an estimate where it is not drawn. */
+  /** Returns a line's height in pixels, or an estimate if it is not rendered. */
   readonly heightAt = (place: number): number => {
     const { isWrapped, lineHeight } = this.#looks
     if (!isWrapped) return lineHeight
     return this.#pool.at(place)?.element.offsetHeight || this.measures.unit
   }
 
-  /** Draws the end; answers the line at the top edge. */
+  /** Renders the end of the log and returns the position of the top edge. */
   paintEnd(marks: MarkedPlaces): Position {
     const { viewport } = this.measures
     const { isWrapped, lineHeight } = this.#looks
@@ -101,7 +100,7 @@ export class LinePainter {
     return isAll ? { place: floor, offset: 0 } : ending(Math.max(0, total - 1), viewport, this.heightAt)
   }
 
-  /** Draws the lines from a position on; answers the position as it came to be, and what was drawn. */
+  /** Renders lines starting at a position. Returns the clamped position and the rendered range. */
   paintFrom(
     wanted: Position,
     marks: MarkedPlaces,
@@ -120,7 +119,7 @@ export class LinePainter {
     return { position: positionAt(top, unit, total, this.heightAt), range }
   }
 
-  /** Lines of any height stand by the one at the top edge; where the scroll is follows from it. */
+  /** Wrapped lines vary in height, so anchor them at the top line and derive the scroll offset from it. */
   #alignWrapped(wanted: Position, range: PlaceRange): Position {
     const { viewport, unit } = this.measures
     const { total } = this.#lines
@@ -143,7 +142,7 @@ export class LinePainter {
     return (this.#pool.at(place)?.element.offsetTop ?? 0) + offset
   }
 
-  /** The first place since the view was cleared. */
+  /** Returns the index of the first line after the view was cleared. */
   #floor(cleared: MarkedPlaces['cleared']): number {
     const { frame } = this.#lines
     if (cleared === null || frame === null) return 0

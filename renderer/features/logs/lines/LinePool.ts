@@ -3,8 +3,8 @@ import { PaintedLine } from './PaintedLine.ts'
 import type { PlaceRange } from './range.ts'
 
 /**
- * The lines on screen in the order of their places. What scrolls out of sight is used for what
- * scrolls in: that costs far less than new elements.
+ * The rendered lines, in order. Elements are recycled during scrolling, which is much cheaper than creating
+ * them.
  */
 export class LinePool {
   readonly #sheet: HTMLElement
@@ -24,17 +24,17 @@ export class LinePool {
     return this.#lines[place - this.#first]
   }
 
-  /** The line that an element stands in. */
+  /** Returns the line that contains an element. */
   around(element: Element): PaintedLine | undefined {
     const found = element.closest('[role="row"]')
     return found === null ? undefined : this.#lineOf.get(found)
   }
 
-  /** Holds one line for each place of the range, and no other. */
+  /** Adjusts the pool to exactly one line per index in the range. */
   hold({ first, last }: PlaceRange, looks: LineLooks): void {
     const count = last - first
     const by = first - this.#first
-    // A few lines on: those that go are put where the others come.
+    // For a short scroll, move the lines that left the range to the other end.
     if (by > 0 && by < this.#lines.length) {
       const gone = this.#lines.splice(0, by)
       this.#lines.push(...gone)
@@ -54,7 +54,7 @@ export class LinePool {
     }
   }
 
-  /** Other looks need other lines. */
+  /** Call when the display options change, because lines are created for specific options. */
   clear(): void {
     this.#sheet.replaceChildren()
     this.#lines = []

@@ -12,34 +12,31 @@ import { begin, ending, moved, type Position, positionAt, showing } from './posi
 import { drawnFrom, windowAround, windowAtEnd } from './range.ts'
 import { clockText } from './times.ts'
 
-/** The active line and how many are selected, as the rest of the page sees them. */
+/** The active line and the number of selected lines. */
 export interface ShownCursor {
   readonly entry: LogEntry | undefined
   readonly selected: number
 }
 
-/** What the lines show and whom they tell. */
 export interface LinesView extends PaintedLooks {
   readonly feed: LogFeed
   readonly onCursor: (cursor: ShownCursor) => void
   readonly onReading: (reading: Reading) => void
-  /** There are lines to show now, or there are none any more. */
+  /** Called when the grid becomes empty or non-empty. */
   readonly onEmpty: (isEmpty: boolean) => void
 }
 
-/** Ages are looked at again after so many milliseconds. */
 const tick = 1000
-/** Scrolls that differ by less are the same: browsers round. Pixels. */
+/** Browsers round scroll offsets, so smaller differences are ignored. */
 const rounding = 1.5
-/** Lines that one step of a wheel goes on by, where it tells lines. */
+/** Lines scrolled per wheel step when the delta is reported in lines. */
 const wheelLines = 3
-/** Most lines that are copied at once; the protocol takes no more. */
+/** The protocol's limit for one copy request. */
 const mostCopied = 100_000
 
 /**
- * Lines on a window of main's, drawn at most once a frame whatever comes. The end is followed until
- * the reader leaves it; from then on main holds what is shown, so that no line moves under the
- * reader's eyes.
+ * A virtualized log grid that renders at most once per frame. It follows the end of the log until the user
+ * scrolls away. The main process then pauses the window, so that visible lines do not move.
  */
 export class LogGrid {
   readonly #place: LinesPlace
@@ -80,7 +77,7 @@ export class LogGrid {
     this.#lines.release()
   }
 
-  /** Shows what the page says now. */
+  /** Applies the latest React props. */
   follow(view: LinesView): void {
     const before = this.#view
     this.#view = view
@@ -93,7 +90,7 @@ export class LogGrid {
     this.#paint()
   }
 
-  /** True when the key was the lines' own. */
+  /** Returns true if the key was handled. */
   key(event: KeyboardEvent): boolean {
     const { shiftKey } = event
     const key = commandOf(event)
@@ -105,7 +102,6 @@ export class LogGrid {
     return target !== null && this.#moveTo(target, shiftKey)
   }
 
-  /** A line was pressed. */
   press(element: Element, isExtending: boolean): void {
     const line = this.#painter.around(element)
     const entry = line?.entry
@@ -115,7 +111,7 @@ export class LogGrid {
     this.#paint()
   }
 
-  /** The line around an element, and the column of it. */
+  /** Returns the entry and column that contain an element. */
   lineAt(element: Element): { readonly entry: LogEntry; readonly column: string | null } | null {
     const line = this.#painter.around(element)
     if (line?.entry === undefined) return null
@@ -123,20 +119,20 @@ export class LogGrid {
     return { entry: line.entry, column: index === null ? null : (this.#view.columns[index] ?? null) }
   }
 
-  /** The active line, and where it stands on screen. */
+  /** The active line and its bounding box. */
   get active(): { readonly entry: LogEntry; readonly box: DOMRect } | null {
     const line = this.#cursor === null ? undefined : this.#painter.at(this.#cursor.active.place)
     return line?.entry === undefined ? null : { entry: line.entry, box: line.element.getBoundingClientRect() }
   }
 
-  /** The selected places; null when none is. */
+  /** The selected range, or null if nothing is selected. */
   get selection(): { readonly start: number; readonly count: number } | null {
     if (this.#cursor === null) return null
     const { first, last } = selectedOf(this.#cursor)
     return { start: first, count: Math.min(mostCopied, last - first + 1) }
   }
 
-  /** Text of the selected lines where main has them no more. */
+  /** The text of the selected lines if the main process has evicted them. Otherwise null. */
   get strandedText(): string | null {
     const { selection } = this
     if (!this.#lines.isStranded || selection === null) return null
@@ -144,7 +140,6 @@ export class LogGrid {
     return entries?.map(({ text }) => text).join('\n') ?? null
   }
 
-  /** What is shown stands still from now on. */
   leave(): void {
     this.#change('left')
   }
@@ -165,7 +160,7 @@ export class LogGrid {
     return this.#change('pause')
   }
 
-  /** From now on the end shows what comes; what was there is above. */
+  /** Scrolls existing lines out of view, so that only new lines are visible. */
   clear(): void {
     const last = this.#view.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
     this.#cleared = last === undefined ? null : { number: last.number, at: clockText(new Date()).slice(0, 8) }
@@ -173,7 +168,7 @@ export class LogGrid {
     this.#paint()
   }
 
-  /** Goes to the next line that the search meets; false where there is none in that direction. */
+  /** Jumps to the next search match. Returns false if there is none in that direction. */
   async find(isBackward: boolean): Promise<boolean> {
     const { feed } = this.#view
     this.leave()
@@ -188,7 +183,7 @@ export class LogGrid {
   }
 
   #findFrom(isBackward: boolean): number {
-    // What is stranded comes before all that main has.
+    // Evicted lines precede every line in the buffer.
     if (this.#lines.isStranded) return isBackward ? -1 : 0
     const from = this.#hit?.place ?? this.#cursor?.active.place
     if (from !== undefined) return from + (isBackward ? -1 : 1)
@@ -201,7 +196,7 @@ export class LogGrid {
     return Math.max(1, Math.floor(this.#measures.viewport / this.#measures.unit) - 1)
   }
 
-  /** The place that keys move from. */
+  /** Returns the index that keyboard navigation starts from. */
   #base(): number {
     if (this.#cursor !== null) return this.#cursor.active.place
     return this.#reading === 'following' ? this.#lines.total : this.#position.place - 1
@@ -226,14 +221,13 @@ export class LogGrid {
     this.#taken()
   }
 
-  /** A frame came. */
   #taken(): void {
     const { feed } = this.#view
     const held = feed.latest
     if (feed.generation !== this.#generation) this.#reset()
     else if (held === null) this.#paint()
     else if (this.#reading === 'following') {
-      // What was made for another place would show as a blank end for a moment.
+      // Skip frames for an earlier window, which would briefly render a blank end.
       const { start, entries, total } = held.frame
       if (start + entries.length >= total) this.#adopted(this.#lines.adopt(held.frame))
     } else if (!held.isBefore) {
@@ -304,7 +298,7 @@ export class LogGrid {
     this.#paint()
   }
 
-  /** Wrapped lines have any height: what the wheel says in pixels is done in pixels. */
+  /** Wrapped lines vary in height, so apply the wheel's pixel delta manually. */
   readonly #onWheel = (event: WheelEvent): void => {
     const { deltaY, deltaMode, ctrlKey } = event
     if (ctrlKey || deltaY === 0) return
@@ -361,7 +355,7 @@ export class LogGrid {
 
   #moveTo(wanted: number, isExtending: boolean): true {
     const { total } = this.#lines
-    // At the end already there is nothing below to leave it for.
+    // Moving down while already at the end should not stop following.
     const isBelow = this.#reading === 'following' && this.#cursor === null && wanted >= total
     if (total === 0 || isBelow) return true
     const place = Math.max(0, Math.min(total - 1, wanted))
@@ -404,7 +398,7 @@ export class LogGrid {
     const active = this.#cursor?.active.place
     const isDrawn = active !== undefined && this.#painter.at(active) !== undefined
     setAttribute(scroller, 'aria-activedescendant', isDrawn ? `${id}${active}` : null)
-    // While lines come nobody can be told how many there are.
+    // While following, the row count changes constantly, so report it as unknown.
     setAttribute(scroller, 'aria-rowcount', this.#reading === 'following' ? '-1' : String(this.#lines.total))
   }
 

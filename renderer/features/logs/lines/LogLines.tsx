@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold lines that are placed by hand
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus and names its active line
+// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain manually positioned rows
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant
 
 import {
   type KeyboardEvent,
@@ -17,7 +17,7 @@ import styles from './Lines.module.css'
 import { type LinesView, LogGrid } from './LogGrid.ts'
 import { columnsBefore } from './layout.ts'
 
-/** A line, and the column that is meant of it; where on screen. */
+/** The line, column and screen position of a context menu. */
 export interface LinePoint {
   readonly entry: LogEntry
   readonly column: string | null
@@ -28,7 +28,7 @@ export interface LogLinesProps extends LinesView {
   /** Accessible name, e.g. `Log of Deployment web`. */
   readonly label: string
   readonly grid: Ref<LogGrid>
-  /** Shows a line in full. */
+  /** Opens the line details. */
   readonly onOpen: () => void
   /** Opens the menu of a line. */
   readonly onMenu: (point: LinePoint) => void
@@ -37,8 +37,8 @@ export interface LogLinesProps extends LinesView {
 }
 
 /**
- * Lines of a log of any length on a window of main's, as an ARIA grid: arrows and `j k g G` move,
- * Shift selects, Space pauses, Enter shows the line in full.
+ * Renders a log as a virtualized ARIA grid. The arrow keys and `j k g G` move, Shift extends the selection,
+ * Space pauses, and Enter opens the line details.
  */
 export function LogLines(props: LogLinesProps) {
   const { label, columns, isWrapped, lineHeight } = props
@@ -81,7 +81,7 @@ export function LogLines(props: LogLinesProps) {
   }
   const onMouseDown = (event: MouseEvent) => {
     if (event.button !== 0 || !(event.target instanceof Element)) return
-    // Shift would select text from somewhere else up to here.
+    // Prevent Shift-click from extending the browser's text selection.
     if (event.shiftKey) {
       event.preventDefault()
       scroller.current?.focus()
@@ -91,7 +91,7 @@ export function LogLines(props: LogLinesProps) {
     if (isOpening && !event.shiftKey) props.onOpen()
   }
   const onContextMenu = (event: MouseEvent) => {
-    // Over text that is selected the menu of the browser copies it.
+    // Keep the browser's menu if text is selected, so that the user can copy it.
     if (!(event.target instanceof Element) || getSelection()?.isCollapsed === false) return
     const found = grid.current?.lineAt(event.target)
     if (found == null) return

@@ -1,22 +1,22 @@
 export interface LinesPlace {
-  /** What scrolls, has the focus and is the grid. */
+  /** The scrolling, focusable element with the grid role. */
   readonly scroller: HTMLElement
-  /** As high as all lines. */
+  /** Sized to the total height of all lines. */
   readonly body: HTMLElement
-  /** Holds the lines that are drawn. */
+  /** Contains the rendered lines. */
   readonly sheet: HTMLElement
-  /** Begins the ids of lines. */
+  /** The prefix of the lines' element IDs. */
   readonly id: string
 }
 
-/** A wrapped line is held to be so high until an estimate is off by more than this share. */
+/** The line height estimate changes only if it is off by more than this fraction. */
 const tolerance = 0.25
 
-/** Sizes on screen, each written once and only where it changed. Pixels. */
+/** Tracks the grid's dimensions in pixels, and writes them to the DOM only when they change. */
 export class Measures {
-  /** Height of one line on the scroll; with wrapped lines an estimate. */
+  /** The scroll height of one line. It is an estimate if lines wrap. */
   unit = 20
-  /** The scroll as it was last set or seen. */
+  /** The last known scroll offset. */
   top = 0
   readonly #place: LinesPlace
   readonly #resize: ResizeObserver
@@ -37,12 +37,12 @@ export class Measures {
     this.#resize.disconnect()
   }
 
-  /** Height of what is in sight, below the head. */
+  /** The visible height below the header. */
   get viewport(): number {
     return this.#height
   }
 
-  /** The scroll at the end. */
+  /** The maximum scroll offset. */
   get end(): number {
     return Math.max(0, this.#whole - this.#height)
   }
@@ -51,7 +51,7 @@ export class Measures {
     if (Math.abs(height - this.unit) > this.unit * tolerance) this.unit = height
   }
 
-  /** Makes the lines so high together, and scrolls there. Answers the scroll. */
+  /** Sets the total height and the scroll offset. Returns the resulting offset. */
   scroll(whole: number, top: number): number {
     const { body, scroller } = this.#place
     if (whole !== this.#whole) {
@@ -71,13 +71,13 @@ export class Measures {
     this.#place.sheet.style.top = `${top}px`
   }
 
-  /** Characters of the longest line so far: to the right one may scroll so far. */
+  /** Sets the horizontal scroll extent, in characters. */
   setLongest(characters: number): void {
     this.#place.scroller.style.setProperty('--longest', String(characters))
   }
 
   setColumns(widths: readonly number[]): void {
-    // The last one takes the room that is left.
+    // The last column fills the remaining space.
     const columns = widths.map((width, index) =>
       index === widths.length - 1 ? `minmax(${width}ch, 1fr)` : `${width}ch`,
     )
@@ -88,9 +88,9 @@ export class Measures {
 
   #measure(): boolean {
     const { scroller, body } = this.#place
-    // The head of columns stays in sight above the lines.
+    // Subtract the sticky column header.
     const height = scroller.clientHeight - body.offsetTop
-    // Lines behind another view have no size, and keep what they show.
+    // A hidden view has zero height, so keep the last measurement.
     if (scroller.clientHeight === 0 || height === this.#height) return false
     this.#height = height
     return true

@@ -7,19 +7,17 @@ import spans from './Spans.module.css'
 import { type Segment, segmentsOf } from './segments.ts'
 import { timeText } from './times.ts'
 
-/** What is marked about a line besides what it says. */
 export interface LineMarks {
   readonly isActive: boolean
   readonly isSelected: boolean
-  /** The hit that was jumped to. */
   readonly isHitNow: boolean
-  /** When the view was cleared, on the first line after that. */
+  /** The "cleared" label. Set only on the first line after the view was cleared. */
   readonly cleared: string | null
 }
 
 /**
- * One line on screen, used again for other lines as they scroll by. Its nodes are made once and
- * written in place; what stays the same is not touched.
+ * A reusable DOM row for one log line. Its nodes are created once and updated only when their content
+ * changes.
  */
 export class PaintedLine {
   readonly element = cell('line', 'row')
@@ -84,12 +82,12 @@ export class PaintedLine {
     else this.element.setAttribute('data-cleared', cleared)
   }
 
-  /** Writes an age anew where its words changed. */
+  /** Refreshes a relative timestamp. */
   tick(now: number): void {
     if (this.#entry?.type === 'line') this.#showTime(this.#entry, now)
   }
 
-  /** The column that an element of this line stands in; null for none of them. */
+  /** Returns the index of the column that contains an element, or null. */
   columnOf(element: Element): number | null {
     const index = this.#fields.findIndex(field => field.contains(element))
     return index < 0 ? null : index
@@ -195,7 +193,7 @@ function write(element: HTMLElement, text: string): void {
   } else element.textContent = text
 }
 
-/** Plain text needs no elements of its own, and most lines are plain. */
+/** Most lines are plain text, which needs no child elements. */
 function put(element: HTMLElement, segments: readonly Segment[]): void {
   const [only] = segments
   if (segments.length <= 1 && (only === undefined || only.looks.length === 0)) {

@@ -1,13 +1,13 @@
 import type { LogEntry } from '#shared/ipc/index.ts'
 import { fieldText } from './cells.ts'
 
-/** Characters of the narrowest and of the widest column. */
+/** Column width limits, in characters. */
 const narrowest = 6
 const widest = 60
 
 /**
- * Characters that each column takes: what the widest of its texts and its name need, never less
- * than before, so that columns do not jump as lines come.
+ * Returns each column's width in characters. Widths never shrink, so that columns do not jump as lines
+ * arrive.
  */
 export function widthsOf(
   columns: readonly string[],

@@ -1,18 +1,18 @@
 import { targetOf } from '#renderer/components/table/index.ts'
 
-/** A line of the list, by its place and by what it keeps when places move. */
+/** Identifies a line by its current index and by its number, which stays the same when indexes shift. */
 export interface Marked {
   readonly place: number
   readonly number: number
 }
 
-/** The line that keys act on, and where the lines that are selected with it begin. */
+/** The active line and the anchor of the selection. */
 export interface LineCursor {
   readonly active: Marked
   readonly anchor: Marked
 }
 
-/** The first and the last selected place. */
+/** Returns the inclusive range of selected indexes. */
 export function selectedOf({ active, anchor }: LineCursor): {
   readonly first: number
   readonly last: number
@@ -23,16 +23,12 @@ export function selectedOf({ active, anchor }: LineCursor): {
   }
 }
 
-/** The same lines after all places moved. */
 export function shifted(cursor: LineCursor, by: number): LineCursor {
   const move = (marked: Marked): Marked => ({ ...marked, place: Math.max(0, marked.place + by) })
   return { active: move(cursor.active), anchor: move(cursor.anchor) }
 }
 
-/**
- * Where a key leads; null for keys that do not move.
- * @param page lines of a page
- */
+/** Returns the index that a key moves to, or null if it is not a navigation key. */
 export function keyTarget(key: string, place: number, page: number, total: number): number | null {
   if (key === 'J') return place + 1
   if (key === 'K') return place - 1

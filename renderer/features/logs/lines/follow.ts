@@ -1,20 +1,20 @@
 import { assertNever } from '#shared/errors/index.ts'
 
 /**
- * `following`: the end is in sight, and stays there as lines come. `reading`: the reader went up
- * and what is in sight stands still; reaching the end follows again. `paused`: it stands still
- * until the reader says otherwise.
+ * `following`: scrolls to new lines as they arrive.
+ * `reading`: the user scrolled up. Scrolling back to the end resumes following.
+ * `paused`: does not follow until the user explicitly resumes.
  */
 export type Reading = 'following' | 'reading' | 'paused'
 
 export type ReadingEvent =
-  /** The reader scrolled up, moved the cursor up, chose a line or jumped to a hit. */
+  /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
   | 'left'
-  /** Scrolling down came to the end. */
+  /** The user scrolled down to the end. */
   | 'cameToEnd'
-  /** The end was asked for. */
+  /** The user jumped to the end. */
   | 'toEnd'
-  /** The key or button of the pause. */
+  /** The user toggled pause. */
   | 'pause'
 
 export function afterEvent(reading: Reading, event: ReadingEvent): Reading {

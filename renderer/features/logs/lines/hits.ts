@@ -4,13 +4,9 @@ import type { LogSearch } from '#shared/ipc/index.ts'
 import { compileSearch } from '#shared/logs/filter.ts'
 import type { TextRange } from './segments.ts'
 
-/** Most stretches that are marked in one line. */
 const most = 200
 
-/**
- * What of a text a search meets, in time that grows with the text alone; null without a search
- * and for a pattern that cannot be read.
- */
+/** Creates a linear-time matcher for a search. Returns null if the search is empty or invalid. */
 export function hitsOf(search: LogSearch | null): ((text: string) => readonly TextRange[]) | null {
   if (search === null || search.text === '') return null
   const pattern = compiled(search)
@@ -24,7 +20,7 @@ export function hitsOf(search: LogSearch | null): ((text: string) => readonly Te
   }
 }
 
-/** What is wrong with a pattern and where, in a sentence; null for nothing. */
+/** Returns the error message for an invalid pattern, or null if it is valid. */
 export function patternProblem(search: LogSearch): string | null {
   try {
     compileSearch(search)

@@ -2,11 +2,11 @@ import type { CSSProperties } from 'react'
 import type { LineLooks } from './cells.ts'
 import { timeWidths } from './times.ts'
 
-/** Pixels before the first cell, and of the place of the level. */
+/** The left padding and the width of the level gutter, in pixels. */
 const edge = 10
 const gutter = 18
 
-/** Widths of what stands before the text of a line, as custom properties of the lines. */
+/** Returns CSS custom properties for the widths of the time, source and level columns. */
 export function columnsBefore({ time, hasSources, tags }: LineLooks): CSSProperties {
   const characters: number[] = []
   if (time !== 'off') characters.push(timeWidths[time] + 1)

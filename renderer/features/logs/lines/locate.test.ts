@@ -22,7 +22,7 @@ it('nothing is found at the first place', () => {
   expect(locate({ start: 0, entries: [], total: 0 }, 7)).toEqual({ type: 'found', place: 0 })
 })
 
-/** Every third or so of the numbers, by a fixed rule. */
+/** A deterministic, unevenly distributed subset of line numbers. */
 const uneven = Array.from({ length: 300_000 }, (_, index) => index).filter(
   index => (index * 2654435761) % 7 < 2 || index % 100_000 < 20_000,
 )

@@ -1,32 +1,32 @@
-/** Entries as their places are looked for. */
+/** A window of numbered log entries. */
 export interface NumberedWindow {
-  /** Place of the first one. */
+  /** The index of the first entry. */
   readonly start: number
   readonly entries: readonly { readonly number: number }[]
-  /** Entries that there are. */
+  /** The total number of entries in the log. */
   readonly total: number
 }
 
-/** Places between which the one that is looked for stands, and the windows asked for so far. */
+/** The index range that contains the target, and the number of windows requested so far. */
 export interface Bounds {
   readonly low: number
   readonly high: number
   readonly steps: number
 }
 
-/** Where an entry stands now, or from where on to ask for others to find it. */
+/** The entry's index, or the start of the next window to request. */
 export type Located =
   | { readonly type: 'found'; readonly place: number }
   | { readonly type: 'ask'; readonly start: number; readonly bounds: Bounds }
 
 export const anywhere: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
 
-/** From this step on the guess is the middle: lines that are filtered unevenly mislead any other. */
+/** After this many steps, switch to binary search, because uneven filtering defeats interpolation. */
 const guesses = 4
 
 /**
- * The place of the entry of a number, or of the next one when it is not there any more: lines that
- * made room and filters that changed move all places, numbers stay.
+ * Finds the index of a line number, or of the next line if that one is gone. Evictions and filter changes
+ * shift indexes, but line numbers are stable.
  */
 export function locate(window: NumberedWindow, number: number, bounds: Bounds = anywhere): Located {
   const { start, entries, total } = window
@@ -54,7 +54,7 @@ export function locate(window: NumberedWindow, number: number, bounds: Bounds = 
   return { type: 'found', place: start + entries.findIndex(entry => entry.number > number) }
 }
 
-/** @param half entries before the middle of a window */
+/** @param half half of the window size */
 function asked(guess: number, { low, high, steps }: Bounds, half = 0): Located {
   const middle = Math.floor((low + high) / 2) - half
   const start = steps < guesses ? guess : middle

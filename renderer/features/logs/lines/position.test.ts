@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { begin, ending, moved, positionAt, scrollOf, showing } from './position.ts'
 
-/** Every fifth line is wrapped to three. */
+/** Every fifth line wraps to three rows. */
 const heightAt = (place: number): number => (place % 5 === 0 ? 60 : 20)
 
 describe('scrolling by pixels', () => {

@@ -1,15 +1,15 @@
-/** The line at the top edge: so many pixels of it lie above. */
+/** A scroll position, expressed as the line at the top edge of the viewport. */
 export interface Position {
   readonly place: number
-  /** Pixels, less than the height of the line. */
+  /** The number of the line's pixels that are above the top edge. */
   readonly offset: number
 }
 
 export const begin: Position = { place: 0, offset: 0 }
 
 /**
- * The position so many pixels further on.
- * @param heightAt pixels of the line at a place; an estimate where it was not drawn yet
+ * Moves a position by a number of pixels.
+ * @param heightAt returns a line's height, or an estimate if it has not been rendered
  */
 export function moved(
   position: Position,
@@ -31,7 +31,7 @@ export function moved(
   return { place, offset: Math.min(offset, Math.max(0, heightAt(place) - 1)) }
 }
 
-/** The position at which a place is in sight, with as little movement as does it. */
+/** Returns the nearest position at which a line is fully visible. */
 export function showing(
   position: Position,
   place: number,
@@ -47,7 +47,7 @@ export function showing(
   return bottom <= viewport ? position : ending(place, viewport, heightAt)
 }
 
-/** The position at which a place ends at the lower edge. */
+/** Returns the position that aligns a line with the bottom edge. */
 export function ending(place: number, viewport: number, heightAt: (place: number) => number): Position {
   let top = place
   let height = heightAt(place)
@@ -58,12 +58,12 @@ export function ending(place: number, viewport: number, heightAt: (place: number
   return { place: top, offset: Math.max(0, Math.min(height - viewport, heightAt(top) - 1)) }
 }
 
-/** Where a position stands on a scroll on which every line is one unit high. Pixels. */
+/** Converts a position to a scroll offset, assuming that every line is `rowHeight` pixels high. */
 export function scrollOf(position: Position, unit: number, heightAt: (place: number) => number): number {
   return (position.place + position.offset / heightAt(position.place)) * unit
 }
 
-/** The position that a place of the scroll stands for. */
+/** The inverse of `toScrollTop`. */
 export function positionAt(
   scroll: number,
   unit: number,

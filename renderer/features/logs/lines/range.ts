@@ -4,24 +4,24 @@ export interface PlaceRange {
   readonly last: number
 }
 
-/** What is asked of main: `end` goes on with what comes. */
+/** The lines to request from the main process. `end` follows new lines. */
 export interface LogWindow {
   readonly start: number | 'end'
   readonly count: number
 }
 
-/** Lines drawn beyond those in sight, for the frame in which a scroll runs ahead. */
+/** Extra lines rendered outside the viewport, to avoid blank areas while scrolling. */
 export const overscan = 8
-/** Most entries of a window; the protocol takes no more. */
+/** The protocol's limit. */
 const largest = 500
 
-/** The entries to draw with a line at the top edge. */
+/** Returns the range to render when the given line is at the top edge. */
 export function drawnFrom(place: number, viewport: number, unit: number, total: number): PlaceRange {
   const first = Math.max(0, Math.min(total, place - overscan))
   return { first, last: Math.max(first, Math.min(total, place + linesIn(viewport, unit) + overscan)) }
 }
 
-/** The last entries: those in sight, and a few above them. */
+/** Returns the range to render at the end of the log. */
 export function drawnAtEnd(viewport: number, unit: number, total: number): PlaceRange {
   return { first: Math.max(0, total - linesIn(viewport, unit) - overscan), last: total }
 }
@@ -30,14 +30,14 @@ function linesIn(viewport: number, unit: number): number {
   return Math.ceil(viewport / unit) + 1
 }
 
-/** The window to follow the end with. */
+/** Returns the window to request while following. */
 export function windowAtEnd(viewport: number, unit: number): LogWindow {
   return { start: 'end', count: Math.min(largest, linesIn(viewport, unit) + 2 * overscan) }
 }
 
 /**
- * The window to ask for when a range is drawn. It stays the same while the range keeps a margin
- * inside it, so that scrolling asks now and then instead of at every step.
+ * Returns the window to request for a rendered range. The current window is kept while it covers the range
+ * plus a margin, to avoid a request on every scroll step.
  */
 export function windowAround(current: LogWindow, { first, last }: PlaceRange, total: number): LogWindow {
   const drawn = Math.max(1, last - first)

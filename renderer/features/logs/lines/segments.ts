@@ -1,23 +1,23 @@
 import type { LogSpan } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 
-/** Characters from `from` to `to` (exclusive) that the search meets. */
+/** A range of characters. `to` is exclusive. */
 export interface TextRange {
   readonly from: number
   readonly to: number
 }
 
-/** A stretch of text in one look, hidden characters marked. */
+/** A run of text with one style. Invisible characters are replaced with markers. */
 export interface Segment {
   readonly text: string
-  /** Names of classes: `color3`, `background4`, `bold`, `italic`, `underlined`, `dim`, `hit`. */
+  /** For example `color3`, `background4`, `bold`, `italic`, `underlined`, `dim` or `hit`. */
   readonly looks: readonly string[]
 }
 
 /**
- * A line cut where its look changes.
- * @param spans cover the text from its begin
- * @param hits in order, not overlapping
+ * Splits a line wherever its style changes.
+ * @param spans consecutive styled spans, from the start of the text
+ * @param hits sorted, non-overlapping search matches
  */
 export function segmentsOf(
   text: string,

@@ -1,21 +1,20 @@
 import type { LogSource } from '#shared/ipc/index.ts'
 
-/** How a source is named in front of its lines. */
+/** The label and color shown before a source's lines. */
 export interface SourceTag {
-  /** As short as tells it from the others. */
+  /** The shortest name that distinguishes the source from the others. */
   readonly label: string
-  /** Pod and container in full. */
+  /** The full Pod and container name. */
   readonly title: string
-  /** One of the palette, the same whenever the same containers are followed. */
+  /** A palette index, which is stable for the same set of containers. */
   readonly colour: number
 }
 
-/** Colours there are for sources. */
 const colours = 8
-/** Characters of a label; the end of a name is what tells pods apart. */
+/** Longer labels are truncated from the start, because Pod names differ at the end. */
 const longest = 24
 
-/** Names and colours by `LogSource.id`. */
+/** Returns the tags keyed by `LogSource.id`. */
 export function tagsOf(sources: readonly LogSource[]): ReadonlyMap<number, SourceTag> {
   const hasPods = new Set(sources.map(podKey)).size > 1
   const hasContainers = new Set(sources.map(({ container }) => container)).size > 1
@@ -39,7 +38,7 @@ function podKey({ namespace, pod }: LogSource): string {
   return `${namespace}/${pod}`
 }
 
-/** By the name, or the next one that no source before has. */
+/** Picks a color by hashing the name, moving to the next unused color on a collision. */
 function freeColour(name: string, taken: Set<number>): number {
   let hash = 0
   for (let index = 0; index < name.length; index++) hash = (hash * 31 + name.charCodeAt(index)) >>> 0

@@ -2,11 +2,11 @@ import { formatDuration } from '#renderer/components/ui/index.ts'
 import type { LogTime } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 
-/** Characters that the time of a line takes at most. */
+/** The maximum width of each timestamp format, in characters. */
 export const timeWidths: Readonly<Record<LogTime, number>> = { off: 0, time: 12, relative: 6, full: 24 }
 
 /**
- * The moment of a line in the chosen form; empty where it is unknown.
+ * Formats a line's timestamp. Returns an empty string if it is missing or invalid.
  * @param time RFC 3339 with nanoseconds
  * @param now milliseconds since the epoch
  */
@@ -26,7 +26,7 @@ export function timeText(time: string, form: LogTime, now: number): string {
   }
 }
 
-/** Time of day where the reader is, with milliseconds. */
+/** Formats the local time as `HH:mm:ss.SSS`. */
 export function clockText(date: Date): string {
   const two = (value: number): string => String(value).padStart(2, '0')
   const milliseconds = String(date.getMilliseconds()).padStart(3, '0')

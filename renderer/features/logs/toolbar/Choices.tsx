@@ -8,7 +8,7 @@ export interface ChoicesProps<Id extends string> {
   readonly onChange: (id: Id) => void
 }
 
-/** One of a few that all stand there, for menus that hold more than one choice. */
+/** A labeled group of radio buttons, for popovers with several settings. */
 export function Choices<Id extends string>({ label, options, value, onChange }: ChoicesProps<Id>) {
   const name = useId()
   return (

@@ -5,7 +5,7 @@ import type { LinePoint } from '../lines/LogLines.tsx'
 import type { SourceTag } from '../lines/sources.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'
 
-/** A line and the column that is meant of it, or the head of a column. */
+/** The target of the menu: a log line or a column header. */
 export type MenuPoint = LinePoint | { readonly column: string; readonly at: LinePoint['at'] }
 
 export interface LineMenuProps {
@@ -16,7 +16,7 @@ export interface LineMenuProps {
   readonly onClose: () => void
 }
 
-/** What can be done with a line or with a column. */
+/** The context menu for a log line or a column. */
 export function LineMenu({ point, columns, tags, actions, onClose }: LineMenuProps) {
   const entries =
     'entry' in point
@@ -57,12 +57,12 @@ function fieldEntries({ fields }: PodLogLine, key: string, actions: LogActions):
   }))
 }
 
-/** Most characters of a value that a condition takes. */
+/** Longer values cannot be used in a filter term. */
 const mostValue = 2000
-/** Most characters of a value in a menu. */
+/** Longer values are truncated in menu labels. */
 const mostShown = 40
 
-/** Conditions that a value suggests. */
+/** Returns the filter terms to offer for a field value. */
 export function termsOf(
   key: string,
   value: string,

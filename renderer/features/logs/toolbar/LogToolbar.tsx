@@ -14,7 +14,7 @@ const sinces = [
   [1440 * minute, '24 h'],
 ] as const
 
-/** What is followed, what of it is let through and what is looked for. */
+/** The source, time range, filter and search controls. */
 export function LogToolbar(props: LogParts) {
   const { words, place, logs, change } = props
   const { options } = place
@@ -43,7 +43,7 @@ export function LogToolbar(props: LogParts) {
   )
 }
 
-/** The usual choices, what is chosen though it is none of them, and all. */
+/** Returns the presets, the current value if it is not a preset, and "all". */
 function optionsWith(usual: readonly (readonly [number, string])[], chosen: number | null) {
   const isOther = chosen !== null && !usual.some(([value]) => value === chosen)
   const own = isOther ? [{ id: String(chosen), label: chosen.toLocaleString('en') }] : []
@@ -190,7 +190,7 @@ interface FlagProps {
   readonly children: React.ReactNode
 }
 
-/** A small switch within a field. */
+/** A small toggle button inside a text field. */
 function Flag({ label, isOn, onPress, children }: FlagProps) {
   return (
     <span className={styles.flag}>

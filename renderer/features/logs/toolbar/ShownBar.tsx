@@ -8,7 +8,7 @@ import type { LogParts } from '../parts.ts'
 import { TermChip } from './TermChip.tsx'
 import { ViewMenu } from './ViewMenu.tsx'
 
-/** Which lines are shown by level, field and source; how they are drawn, and whether they move. */
+/** The level, field and source filters, with the display and follow controls. */
 export function ShownBar(props: LogParts) {
   const { place, logs, hidden, reading, change, actions } = props
   const { fields } = place.filter
@@ -17,7 +17,7 @@ export function ShownBar(props: LogParts) {
       <LevelChips place={place} facts={logs.facts} change={change} />
       {fields.map((term, index) => (
         <TermChip
-          // biome-ignore lint/suspicious/noArrayIndexKey: terms have no name but their place
+          // biome-ignore lint/suspicious/noArrayIndexKey: terms have no stable ID
           key={index}
           term={term}
           onChange={next => actions.setTerms(fields.with(index, next))}
@@ -60,7 +60,7 @@ const levelMeanings: Readonly<Partial<Record<LogLevelName, Meaning>>> = {
   error: 'bad',
   fatal: 'bad',
 }
-/** The gravest first, as they are looked for. */
+/** Ordered from most to least severe. */
 const shownLevels = [...logLevels.toReversed(), 'none'] as const
 
 interface LevelChipsProps extends Pick<LogParts, 'place' | 'change'> {
@@ -92,7 +92,7 @@ function LevelChips({ place, facts, change }: LevelChipsProps) {
   )
 }
 
-/** Counts that change many times a second are told as finely as they can be read. */
+/** Abbreviates large counts, whose last digits change too fast to read. */
 function shortCount(count: number): string {
   if (count < 10_000) return count.toLocaleString('en')
   return count < 1_000_000 ? `${Math.floor(count / 1000)}k` : `${(count / 1_000_000).toFixed(1)}M`

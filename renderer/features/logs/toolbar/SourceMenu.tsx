@@ -15,7 +15,7 @@ export interface SourceMenuProps {
   readonly change: (part: Partial<LogOptions>) => void
 }
 
-/** What is followed: of which containers, of which run, and whether to read on. */
+/** Selects the containers, whether to show previous logs, and whether to stream new lines. */
 export function SourceMenu(props: SourceMenuProps) {
   const { words, options, facts } = props
   return (
@@ -100,7 +100,7 @@ function Choices({ options, facts, change }: SourceMenuProps) {
   )
 }
 
-/** Names of all containers that were met: those that are left out now are still to be chosen. */
+/** Remembers every container name seen so far, so that excluded containers can be selected again. */
 function useSeenNames({ containers }: LogOptions, facts: LogFacts | null): readonly string[] {
   const seen = useRef(new Set<string>())
   for (const { container } of facts?.sources ?? []) seen.current.add(container)

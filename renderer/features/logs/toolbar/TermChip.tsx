@@ -18,7 +18,7 @@ const ways = [
   { id: 'exists', label: 'exists' },
 ] as const
 
-/** One condition on a key of JSON lines; pressed it can be changed. */
+/** An editable filter condition on a JSON field. */
 export function TermChip({ term, onChange, onRemove }: TermChipProps) {
   const words = termWords(term)
   return (
@@ -40,7 +40,7 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
   )
 }
 
-/** A condition as a sentence would have it. */
+/** Formats a condition, such as `level is error`. */
 export function termWords({ key, how, value }: FieldTerm): string {
   const way = ways.find(({ id }) => id === how)?.label ?? how
   return how === 'exists' ? `${key} ${way}` : `${key} ${way} ${value === '' ? '“”' : value}`

@@ -21,7 +21,7 @@ const timeWords: Readonly<Record<LogTime, string>> = {
   full: 'date and time in UTC',
 }
 
-/** How lines are drawn: their time, whether they are wrapped, and columns. */
+/** Display options: timestamps, wrapping and columns. */
 export function ViewMenu(props: LogParts) {
   const { looks } = props.place
   return (
@@ -86,7 +86,7 @@ function Looks({ place, logs, change }: LogParts) {
 }
 
 interface ColumnsProps {
-  /** In the order in which they were chosen. */
+  /** In the order they were selected. */
   readonly chosen: readonly string[]
   readonly keys: readonly string[]
   readonly onChange: (columns: readonly string[]) => void

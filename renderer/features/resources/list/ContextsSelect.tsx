@@ -16,16 +16,16 @@ import type { ContextId } from '#shared/kube/index.ts'
 import styles from './ContextsSelect.module.css'
 
 export interface ContextsSelectProps {
-  /** The context that the list belongs to; it always stays. */
+  /** The list's own context, which cannot be deselected. */
   readonly home: ContextId
   readonly merged: readonly ContextId[]
   readonly onChange: (merged: readonly ContextId[]) => void
 }
 
-/** Contexts that are not open are offered once some of their name is typed, and so many at most. */
+/** If there are more closed contexts than this, they are listed only as search results. */
 const mostClosed = 8
 
-/** Which contexts stand in one list. Open ones are ticked; one that is not open must be opened first. */
+/** Selects the contexts to merge into one list. A closed context must be opened first. */
 export function ContextsSelect(props: ContextsSelectProps) {
   const { home, merged } = props
   const list = useContextList()
@@ -66,11 +66,11 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
   const choosable = ready.filter(({ id }) => id !== home)
   const takeAll = (ids: readonly ContextId[]) => {
     onChange(ids)
-    // The button that was pressed is of no use any more, and would take the focus with it.
+    // The pressed button is about to be disabled or removed, which would lose the focus.
     field.current?.focus()
   }
   const goOn = () => (choosable.length > 0 ? focusFirstOption(options.current) : firstClosed.current?.focus())
-  /** Enter ticks the one that is left. One that is not open is not opened by it: its button is. */
+  /** Enter toggles the only match. For a closed context, it only focuses the Open button. */
   const submit = () => {
     const [only, ...more] = choosable
     if (wanted === '') return
@@ -153,12 +153,12 @@ function OpenItem({ entry, isHome, isOpen }: OpenItemProps) {
 interface ClosedProps {
   readonly entries: readonly ContextEntry[]
   readonly isSearch: boolean
-  /** The button of the first of them. */
+  /** A ref to the first Open button. */
   readonly first: Ref<HTMLButtonElement>
   readonly onTake: (entry: ContextEntry) => void
 }
 
-/** Nothing is contacted by choosing: a context that is not open has a button that says what it does. */
+/** Closed contexts have an explicit Open button, so that selecting never starts a connection. */
 function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
   const open = useContextOpener()
   if (entries.length === 0) return null

@@ -8,13 +8,12 @@ import type { YamlCopying } from './useYamlCopy.ts'
 
 export interface CopyMenuProps {
   readonly params: ViewParams
-  /** Keys of the selected rows; none: all that match. */
+  /** The keys of the selected rows. If empty, all matching rows are copied. */
   readonly selected: ReadonlySet<string>
-  /** The rows whose objects are copied as YAML: the selected ones, else the active one. */
+  /** The rows to copy as YAML: the selected rows, or else the active row. */
   readonly chosen: readonly Row[]
   readonly matching: number
   readonly yaml: YamlCopying
-  /** The key that copies YAML, where there is one. */
   readonly contextName: (row: Row) => string
 }
 
@@ -56,7 +55,6 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
   )
 }
 
-/** What copying as YAML would take. */
 export function yamlLabel(chosen: readonly Row[], selected: number): string {
   const [row] = chosen
   if (selected > mostYamlObjects) return `YAML (first ${mostYamlObjects} selected)`

@@ -19,13 +19,13 @@ export interface InspectorProps {
   readonly columns: readonly Column[]
   readonly kind: ResourceInfo | null
   readonly usage: ListUsage
-  /** Of a list of several contexts: the row says which one it is of. */
+  /** Set only for a merged list, to show the row's context. */
   readonly looks: ContextLooks | null
   readonly onOpen: (row: Row, tab?: string) => void
   readonly refOf: (row: Row) => ObjectRef
 }
 
-/** A peek at the active row from what the list already knows of it. */
+/** A preview of the active row, based on the data that the list has already loaded. */
 export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: InspectorProps) {
   const { health } = row
   const inapplicable = inapplicableToRows([row], kind, columns)
@@ -98,7 +98,7 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
   )
 }
 
-/** Exit codes are not in the Table, so this loads the Pod once the cursor rests on its row. */
+/** The Table response has no exit codes, so load the Pod once the cursor has stayed on its row. */
 function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
   const params = useLater(150) ? { context: row.context, ref: refOf(row) } : null
   const pod = useStream('objects.watch', params).value?.object

@@ -4,7 +4,7 @@ import type { Row } from '#shared/ipc/index.ts'
 import styles from './ResourceList.module.css'
 import type { UsageFigures } from './usageFigures.ts'
 
-/** Use, request and limit of the active row in words, as they change. */
+/** Shows the active row's live usage, request and limit as text. */
 export function InspectorUsage({ row, figures }: { readonly row: Row; readonly figures: UsageFigures }) {
   const usage = useSyncExternalStore(
     listener => figures.subscribe(listener),

@@ -21,7 +21,7 @@ export interface ListStateProps {
   readonly change: (part: Partial<ListQuery>) => void
 }
 
-/** Lines above the rows: what holds for all of them, and sources that have none to give. */
+/** Banners for stale data and for sources that could not be loaded. */
 export function ListNotices({
   snapshot,
   plural,
@@ -31,7 +31,7 @@ export function ListNotices({
 }: Omit<ListStateProps, 'change'> & { readonly isBlocking: boolean }) {
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const liveness = isDisconnected ? null : livenessOf(snapshot.sources)
-  // Without rows the reasons fill the place of the table.
+  // If there are no rows, the empty state shows the notices instead.
   const notices = isBlocking
     ? []
     : noticesOf(snapshot.sources, plural, isNamespaced).filter(
@@ -74,7 +74,7 @@ export function ListNotices({
   )
 }
 
-/** What stands in place of the rows when there are none. */
+/** Shown instead of the table when there are no rows. */
 export function ListPlace({
   snapshot,
   plural,
@@ -88,7 +88,7 @@ export function ListPlace({
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const [source] = snapshot.sources
   const isDump = useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
-  // Of a merged list the line above tells how each context stands.
+  // A merged list reports each context's status in its source strip.
   const [notice] = query.merged.length > 0 ? [] : noticesOf(snapshot.sources, plural, isNamespaced)
   if (snapshot.error !== null) {
     return (
@@ -123,7 +123,7 @@ export function ListPlace({
     )
   }
   const reason = emptyReason(snapshot, query, plural, isDump)
-  // Work under 200 ms shows no sign of itself.
+  // Delay transient states by 200 ms to avoid flicker.
   if (reason.isPassing && !isPatient) return null
   return (
     <EmptyState

@@ -35,10 +35,10 @@ export interface ListToolbarProps {
   readonly params: ViewParams
   readonly snapshot: TableSnapshot
   readonly selected: ReadonlySet<string>
-  /** The selected rows, else the active one. */
+  /** The selected rows, or else the active row. */
   readonly chosen: readonly Row[]
   readonly yaml: YamlCopying
-  /** What can be done to the chosen rows. */
+  /** The operations available for `targetRows`. */
   readonly operations: readonly OperationAction[]
   readonly refOf: (row: Row) => ObjectRef
   readonly contextName: (row: Row) => string
@@ -49,7 +49,7 @@ export interface ListToolbarProps {
   readonly change: (part: Partial<ListQuery>) => void
 }
 
-/** What a list shows and how: contexts, namespaces, filter, selectors, columns, copying. */
+/** The list's context, namespace, filter, selector, column and copy controls. */
 export function ListToolbar(props: ListToolbarProps) {
   const { context, kind, plural, query, snapshot, selected, change } = props
   const [wantsSelectors, setWantsSelectors] = useState(false)
@@ -105,7 +105,7 @@ export function ListToolbar(props: ListToolbarProps) {
   )
 }
 
-/** Access reviews run only while the user reaches for the menu, not for every row that the cursor passes. */
+/** Runs access reviews only when the menu is hovered or focused, rather than for every active row. */
 function ListOperations({ context, operations, chosen, snapshot, refOf }: ListToolbarProps) {
   const row = chosen[0] ?? snapshot.rows[0]
   const [checkedKey, setCheckedKey] = useState<string | undefined>()
@@ -161,7 +161,7 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, chan
       .filter(({ name, priority }) => !ids.includes(name) && (isWide || priority === 0))
       .map(({ name }) => name)
     keepColumns(kindKey(resource), { isWide, hidden })
-    // Columns that came with the address give way to the reader's own choice.
+    // The user's selection overrides the columns in the URL.
     if (query.isWide || query.hidden.length > 0) change({ isWide: false, hidden: [] })
   }
   const hasWidths = Object.keys(choice.widths).length > 0

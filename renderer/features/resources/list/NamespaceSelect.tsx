@@ -8,13 +8,13 @@ import {
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 
 export interface NamespaceSelectProps {
-  /** Every context of the list, its own first. */
+  /** All of the list's contexts, with the primary context first. */
   readonly contexts: readonly ContextId[]
   readonly selected: readonly string[]
   readonly onChange: (namespaces: readonly string[]) => void
 }
 
-/** Namespaces as a multi-select; where they may not be listed, any can be named. */
+/** A namespace multi-select. It accepts typed names, for users who cannot list namespaces. */
 export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelectProps) {
   const { names, incomplete } = useNamespaces(contexts)
   const [home = ''] = contexts

@@ -41,17 +41,17 @@ import { useYamlCopy } from './useYamlCopy.ts'
 export interface ResourceListViewProps {
   readonly context: ContextId
   readonly resource: Resource
-  /** Null while discovery is not read, or when the kind is not served. */
+  /** Null until discovery has loaded, or if the kind is not served. */
   readonly kind: ResourceInfo | null
   readonly query: ListQuery
 }
 
 type Focus = Pick<Cursor, 'row' | 'selected' | 'clearSelection'>
 const noFocus: Focus = { row: undefined, selected: new Set(), clearSelection: () => undefined }
-/** Where the inspector fits beside the list without being asked for. Pixels. */
+/** The window width, in pixels, above which the inspector is shown by default. */
 const roomy = 1200
 
-/** The list of one kind, live, over one or several contexts. */
+/** A live list of one kind across one or more contexts. */
 export function ResourceListView({ context, resource, kind, query }: ResourceListViewProps) {
   const params = viewParams(context, resource, query)
   const table = useTable(params)
@@ -87,7 +87,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const { row: active, selected } = focus
   const detailed = useSettledRow(active)
   useListActions({ params, snapshot, chosen, selected, active, yaml, open, refOf, operations })
-  // The rows that are marked now, which what stands beside them may not have followed yet.
+  // Use the table's current selection, because React state may lag behind it.
   const operationsOf = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
     operationsOfRows(
       markedRows(selected, row, [...chosen, ...snapshot.rows]),
@@ -159,7 +159,7 @@ interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 
   readonly change: (part: Partial<ListQuery>) => void
 }
 
-/** The rows with what must be said of them, or what stands in their place. */
+/** The table with its banners, or the empty state. */
 function ListRows({
   table,
   kind,
@@ -188,7 +188,7 @@ function ListRows({
   const isWhole = snapshot.sources.every(({ status }) => status.phase !== 'loading')
   useScrollPlace(place, { row: query.row, matching: snapshot.matching, isWhole, rowHeight })
   useEffect(() => {
-    // Rows that are gone leave no row to be active.
+    // Clear the cursor when the list becomes empty.
     if (!hasRows) keys.onCursor(noFocus)
   }, [hasRows, keys.onCursor])
   const state = {
@@ -228,7 +228,7 @@ function ListRows({
   )
 }
 
-/** What keys do with rows, beside moving among them. */
+/** Creates the handler for row shortcuts other than navigation. */
 function rowKeys(
   { operationsOf, open, refOf }: RowDeeds,
   onInspector: () => void,

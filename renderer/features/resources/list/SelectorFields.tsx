@@ -19,7 +19,7 @@ export interface SelectorFieldsProps {
   readonly takesFocus: boolean
 }
 
-/** Label and field selectors, which the server applies, with what may stand in them. */
+/** Inputs for the server-side label and field selectors, with autocompletion. */
 export function SelectorFields(props: SelectorFieldsProps) {
   const { context, resource, kind, query, snapshot, change, takesFocus } = props
   const refusal = snapshot.error?.kind === 'invalid' ? snapshot.error.message : invalidSource(snapshot)
@@ -51,7 +51,7 @@ export function SelectorFields(props: SelectorFieldsProps) {
   )
 }
 
-/** Labels of the kind, asked for when the field is first used. */
+/** Loads the kind's labels when the field is first focused. */
 function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms | null, () => void] {
   const key = JSON.stringify([context, resource])
   const [known, setKnown] = useState<{ readonly key: string; readonly terms: LabelTerms } | null>(null)
@@ -62,7 +62,7 @@ function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms
     const { group, version, resource: plural } = resource
     engine.call('tables.labels', { context, resource: { group, version, resource: plural } }).then(
       terms => setKnown({ key, terms }),
-      // A selector can be typed without any help; the next use of the field asks again.
+      // Completions are optional, so ignore the error and retry on the next focus.
       () => {
         asked.current = null
       },
@@ -71,7 +71,7 @@ function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms
   return [known?.key === key ? known.terms : null, ask]
 }
 
-/** Values of a column among the rows at hand. */
+/** Returns a column's distinct values in the loaded rows. */
 function columnValues({ columns, rows }: TableSnapshot, name: string): readonly string[] {
   const place = columns.findIndex(column => column.name === name)
   const values = new Set<string>()
@@ -101,7 +101,7 @@ interface SelectorFieldProps {
   readonly onChange: (value: string) => void
 }
 
-/** Takes effect on Enter or on leaving the field: half a selector would only be an error. */
+/** Applies its value on Enter or blur, because a partial selector would be invalid. */
 function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorFieldProps) {
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
@@ -165,7 +165,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
         hidden={found === null}
       >
         {options.map((option, index) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the focus and the keys
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles keyboard events
           <div
             key={option.text}
             id={`${id}${index}`}
@@ -187,7 +187,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
   )
 }
 
-/** Says of the field that it has a list of completions, and which of them is active. */
+/** Sets the ARIA combobox attributes on the input. */
 function useComboboxRole(
   input: React.RefObject<HTMLInputElement | null>,
   list: string,

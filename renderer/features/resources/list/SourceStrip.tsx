@@ -18,12 +18,12 @@ export interface SourceStripProps {
   readonly looks: ContextLooks
 }
 
-/** So many troubles are told in full without being asked for; more are a list to open. */
+/** The details expand automatically if at most this many contexts have problems. */
 const mostTold = 3
-/** Contexts in trouble that are named on the line itself. */
+/** The number of unhealthy contexts named in the summary line. */
 const mostNamed = 4
 
-/** How each context of a merged list stands: one line, with the reasons below it. */
+/** Summarizes the status of each context in a merged list, with expandable details. */
 export function SourceStrip({ contexts, snapshot, plural, query, change, looks }: SourceStripProps) {
   const list = useContextList()
   const sessions = useSessions()

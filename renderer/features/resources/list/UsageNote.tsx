@@ -1,7 +1,7 @@
 import { Age, Chip } from '#renderer/components/ui/index.ts'
 import type { ListUsage } from './useUsageFigures.ts'
 
-/** What must be said of CPU and memory beside a list: that they may not be read, or how old they are. */
+/** A chip shown when the list's metrics are forbidden or stale. */
 export function UsageNote({ usage }: { readonly usage: ListUsage }) {
   const told = usage.metrics.find(({ state, at }) => state === 'denied' || (state === 'failing' && at > 0))
   if (told === undefined) return null

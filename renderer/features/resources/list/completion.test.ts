@@ -7,7 +7,7 @@ const terms = [
   { key: 'tier', values: ['front', 'back'] },
 ]
 
-/** The caret is where `|` stands. */
+/** `|` marks the caret. */
 function complete(marked: string): readonly string[] | null {
   const caret = marked.indexOf('|')
   return completeSelector(marked.replace('|', ''), caret, terms)?.options.map(({ text }) => text) ?? null

@@ -2,7 +2,7 @@ import type { LabelTerms } from '#shared/ipc/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
 
-/** What may stand at the caret: `text` takes the place of what is between `from` and `to`. */
+/** The suggestions at the caret. Accepting one replaces the text between `from` and `to`. */
 export interface Completion {
   readonly from: number
   readonly to: number
@@ -11,11 +11,11 @@ export interface Completion {
 
 export interface CompletionOption {
   readonly text: string
-  /** Behind the text, e.g. how many values there are. */
+  /** Shown after the text, e.g. the number of values. */
   readonly detail: string
 }
 
-/** Keys of a selector with the values that are known of them. */
+/** A selector key and its known values. */
 export interface Term {
   readonly key: string
   readonly values: readonly string[]
@@ -23,7 +23,7 @@ export interface Term {
 
 const mostOptions = 12
 
-/** Completes the key, or the value after an operator, that the caret is in. */
+/** Completes the key or value at the caret. */
 export function completeSelector(text: string, caret: number, terms: readonly Term[]): Completion | null {
   const before = text.slice(0, caret)
   const list = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(before)
@@ -61,7 +61,7 @@ function completion(caret: number, typed: string, options: readonly CompletionOp
   return { from: caret - typed.length, to: caret, options: options.slice(0, mostOptions) }
 }
 
-/** Those that begin with what was typed before those that hold it. */
+/** Returns the texts that contain the input, with prefix matches first. */
 function matching(texts: readonly string[], typed: string): readonly string[] {
   const wanted = typed.toLowerCase()
   const found = texts.filter(text => text !== '' && text.toLowerCase().includes(wanted))
@@ -80,10 +80,10 @@ function countText(terms: readonly Term[], key: string): string {
 
 export const labelTermsOf = (known: LabelTerms | null): readonly Term[] => known?.labels ?? []
 
-/** Every kind may be selected by its name, and by its namespace where it has one. */
+/** The field selectors that all kinds support. The namespace applies only to namespaced kinds. */
 const anyKind = ['metadata.name', 'metadata.namespace']
 
-/** Fields whose values a column shows, so that rows at hand have some. */
+/** Maps fields to the table columns that provide suggested values. */
 const columnOf: ReadonlyMap<string, string> = new Map([
   ['metadata.name', 'Name'],
   ['metadata.namespace', 'Namespace'],
@@ -92,8 +92,8 @@ const columnOf: ReadonlyMap<string, string> = new Map([
 ])
 
 /**
- * Field selectors that the server takes for a kind.
- * @param valuesOf values of a column among the rows at hand
+ * Returns the field selectors that the API server supports for a kind.
+ * @param getValues returns a column's values in the loaded rows
  */
 export function fieldTermsOf(
   { group, resource }: Pick<Resource, 'group' | 'resource'>,

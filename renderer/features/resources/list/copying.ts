@@ -4,12 +4,12 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { mostYamlObjects, type Row, type YamlCopy } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
-/** `1 pod`-like words for the rows that are copied. */
+/** Describes the rows to copy, such as `3 selected` or `all 12`. */
 export function countedRows(selected: number, matching: number): string {
   return selected > 0 ? `${selected} selected` : `all ${matching}`
 }
 
-/** Copies the selected rows, or all that match, as names or as CSV. Says how it went. */
+/** Copies the selected rows, or all matching rows, as names or CSV and announces the result. */
 export async function copyTable(
   params: ViewParams,
   selected: ReadonlySet<string>,
@@ -26,11 +26,11 @@ export async function copyTable(
 }
 
 export interface YamlRun {
-  /** Gives up; what was fetched is dropped. */
+  /** Cancels the request and discards partial results. */
   cancel(): void
 }
 
-/** Fetches whole objects as one text; `progress` is told until it is complete or failed. */
+/** Fetches the rows' full objects as one YAML text, reporting progress until it completes or fails. */
 export function fetchYaml(
   rows: readonly Row[],
   refOf: (row: Row) => ObjectRef,

@@ -17,7 +17,7 @@ export interface ListInFront {
   readonly refOf: (row: Row) => ObjectRef
 }
 
-/** What can be done to the chosen rows, and to all that the list's selectors match. */
+/** Returns the operations for the target rows, plus "Delete matching". */
 export function operationsOfList(
   { context, kind, query, snapshot, chosen, refOf }: ListInFront,
   selected: number,
@@ -29,9 +29,8 @@ export function operationsOfList(
 }
 
 /**
- * Deleting all that a list's selectors match, in one request. None where the list is of several contexts or
- * the server has no such request.
- * @param row any of the list; its namespace is proposed where the list is of several
+ * Returns the deletecollection action, unless the list is merged or the kind does not support it.
+ * @param row any row; its namespace is the default if the list spans several namespaces
  */
 function deletionOfAll(
   context: ContextId,

@@ -5,16 +5,13 @@ import { mergedLiveness } from './useFacts.ts'
 export interface EmptyReason {
   readonly title: string
   readonly detail: string
-  /** Something is under way; not worth a word in its first moments. */
+  /** True for loading states, which are shown only after a short delay. */
   readonly isPassing: boolean
-  /** A filter, selector or namespace stands between the reader and the rows. */
+  /** True if a filter, selector or namespace may be hiding rows. */
   readonly canClear: boolean
 }
 
-/**
- * Why a list without failures shows no rows.
- * @param isDump whether the list is of files, which nothing can be added to
- */
+/** Explains why a list without errors has no rows. */
 export function emptyReason(
   snapshot: TableSnapshot,
   query: ListQuery,

@@ -1,13 +1,12 @@
 import type { Column } from '#shared/ipc/index.ts'
 
-/** Columns that every list can be compared by, shown or not. */
+/** Columns that can be filtered in every list, even if they are hidden. */
 const always: readonly string[] = ['name', 'namespace', 'context']
-/** Columns that are named in a hint. */
 const mostNamed = 8
 
 /**
- * What is likely not meant in a filter: a comparison with a column that the list has not, or with
- * an operator there is not. Null when there is nothing to say. Main searches such words as text.
+ * Returns a hint if the filter uses an unknown column or an unsupported operator, or else null. The main
+ * process treats such terms as plain text.
  */
 export function filterHint(filter: string, columns: readonly Column[]): string | null {
   if (columns.length === 0) return null
@@ -39,12 +38,12 @@ function columnHint(word: string, column: string, columns: readonly Column[]): s
   return `No column is named “${column}”, so the filter searches for the text “${word}”. Columns: ${shown}${end}`
 }
 
-/** As main reads a column's name: without case, spaces and signs. */
+/** Normalizes a column name like the main process does: lowercase, without spaces or punctuation. */
 function columnKey(name: string): string {
   return name.toLowerCase().replace(/[^a-z0-9%]/g, '')
 }
 
-/** A column's name as one word of a filter. */
+/** Returns a column name as it must be typed in a filter. */
 function columnWord(name: string): string {
   return /\s/.test(name) ? columnKey(name) : name
 }

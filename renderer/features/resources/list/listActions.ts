@@ -1,7 +1,7 @@
-/** Something that can be done with the rows of the list in front, or with the object in front. */
+/** A command palette action for the active list or object. */
 export interface ListAction {
   readonly title: string
-  /** Other words that find it. */
+  /** Additional search terms. */
   readonly aliases: readonly string[]
   readonly run: () => void
 }
@@ -10,7 +10,7 @@ type Offer = () => readonly ListAction[]
 
 let current: Offer | null = null
 
-/** The view in front offers its actions until the answer is called. */
+/** Registers the active view's actions. Returns a function that unregisters them. */
 export function offerListActions(offer: Offer): () => void {
   current = offer
   return () => {
@@ -18,7 +18,7 @@ export function offerListActions(offer: Offer): () => void {
   }
 }
 
-/** What can be done with what is in front, for the palette; none for most views. */
+/** Returns the active view's actions. Most views have none. */
 export function listActions(): readonly ListAction[] {
   return current?.() ?? []
 }

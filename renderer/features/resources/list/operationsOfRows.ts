@@ -6,8 +6,8 @@ import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { type OperationAction, operationActions } from '../operationActions.ts'
 
 /**
- * What can be done to the chosen rows. None where they are of several contexts, because a plan is of
- * one, and none where some of the selection were never seen, because part of it would be left out.
+ * Returns the operations for the rows. There are none if the rows span contexts, because a plan targets one
+ * context, or if some selected rows are not loaded, because they would be skipped.
  */
 export function operationsOfRows(
   rows: readonly Row[],
@@ -29,7 +29,7 @@ export function operationsOfRows(
   )
 }
 
-/** The selected rows, else the active one, of those that were seen. */
+/** Returns the loaded rows that are selected, or else the active row. */
 export function markedRows(
   selected: ReadonlySet<string>,
   active: Row | undefined,
@@ -41,7 +41,7 @@ export function markedRows(
   return [...rows.values()]
 }
 
-/** Asks how the rows are to be deleted, or says why they cannot be. */
+/** Opens the delete dialog, or announces why the rows cannot be deleted. */
 export function deleteRows(operations: readonly OperationAction[]): void {
   const deletion = operations.find(({ id }) => id === 'delete')
   if (deletion !== undefined) deletion.run()

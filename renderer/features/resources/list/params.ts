@@ -3,7 +3,7 @@ import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Row, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 
-/** What to ask main for, from where the list is. */
+/** Converts a list's URL query to the parameters of its table stream. */
 export function viewParams(context: ContextId, resource: Resource, query: ListQuery): ViewParams {
   const contexts = [...new Set([context, ...query.merged])]
   return {
@@ -15,7 +15,7 @@ export function viewParams(context: ContextId, resource: Resource, query: ListQu
   }
 }
 
-/** By name; events as they came, the latest first: ages ascend from the youngest. */
+/** Sorts by name, except for events, which sort by ascending age so that the newest is first. */
 function firstSort({ group, resource }: Resource): ViewParams['sort'] {
   const isEvents = resource === 'events' && (group === '' || group === 'events.k8s.io')
   return { column: isEvents ? 'Last Seen' : 'Name', descending: false }
@@ -25,7 +25,7 @@ export function objectRefOf(row: Row, resource: Resource): ObjectRef {
   return { resource, namespace: row.namespace, name: row.name }
 }
 
-/** The resource as a context of the list serves it: another version, maybe, than the list's own. */
+/** Returns the resource version that a context serves, which may differ from the list's version. */
 export function servedResource(
   sources: readonly SourceStatus[],
   context: ContextId,

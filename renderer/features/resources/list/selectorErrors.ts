@@ -7,9 +7,8 @@ export interface SelectorErrors {
 }
 
 /**
- * Which selector an error is about: one that cannot be read says so itself. Where both can be
- * read and the server still refuses, it is the field selector: servers know few fields of a kind
- * and any label.
+ * Assigns errors to the selector fields. If both selectors parse but the server rejects the request, the
+ * field selector is the likely cause: servers accept any label but only a few fields.
  */
 export function selectorErrors(
   { labelSelector, fieldSelector }: Pick<ListQuery, 'labelSelector' | 'fieldSelector'>,

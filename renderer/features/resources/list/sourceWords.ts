@@ -4,22 +4,22 @@ import { assertNever, isNotInDump } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState, SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** How one context of a merged list stands, in words. */
+/** The display status of one context in a merged list. */
 export interface ContextWords {
   readonly context: ContextId
   readonly name: string
-  /** Index into the palette of context colours. */
+  /** An index into the context color palette. */
   readonly colour: number
-  /** Undefined while something is under way. */
+  /** Undefined while connecting or loading. */
   readonly meaning: Meaning | undefined
-  /** Two or three words: `live`, `not open`, `login needed`. */
+  /** A short label, such as `live`, `not open` or `login required`. */
   readonly state: string
-  /** Why, and what is shown meanwhile; empty when there is nothing to say. */
+  /** An explanation of the state. May be empty. */
   readonly detail: string
   readonly action: 'open' | 'retry' | null
-  /** Namespaces that may be read where the whole is denied. */
+  /** The namespaces that are readable if a cluster-wide list is forbidden. */
   readonly readableNamespaces: readonly string[]
-  /** Under way, and so neither well nor in trouble. */
+  /** True while connecting or loading. */
   readonly isPassing: boolean
 }
 
@@ -33,7 +33,7 @@ export interface ContextFacts {
 
 type Words = Omit<ContextWords, 'context' | 'name' | 'colour'>
 
-/** The words for one context: of its entry, else of its connection, else of what it gives to the list. */
+/** Derives a context's status from its kubeconfig entry, its connection and its list sources. */
 export function contextWords(facts: ContextFacts): ContextWords {
   const { context, entry } = facts
   return { context, name: entry?.label ?? context, colour: entry?.colour ?? 0, ...wordsOf(facts) }
@@ -68,7 +68,7 @@ function wordsOf({ entry, session, statuses, plural }: ContextFacts): Words {
   }
 }
 
-/** Nothing that comes from files is live. */
+/** A snapshot is static, so it is not labeled as live. */
 function asDump(entry: ContextEntry | null, words: Words): Words {
   return entry?.origin === 'snapshot' && words.state === 'live' ? { ...words, state: 'snapshot' } : words
 }
@@ -178,7 +178,7 @@ function deniedText(message: string, readable: readonly string[]): string {
 
 const order: readonly (Meaning | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
 
-/** Of several namespaces of one context, the one there is most to say of. */
+/** Returns the most severe status among a context's namespaces. */
 function worst(all: readonly Words[]): Words {
   const [first = { ...plain, state: 'waiting', isPassing: true }] = [...all].sort(
     (a, b) => order.indexOf(a.meaning) - order.indexOf(b.meaning),
@@ -186,7 +186,7 @@ function worst(all: readonly Words[]): Words {
   return first
 }
 
-/** `3 of 5 contexts live`. */
+/** For example `Live updates from 3 of 5 contexts`. */
 export function summaryText(all: readonly ContextWords[]): string {
   const live = all.filter(({ meaning }) => meaning === 'good').length
   return live === all.length

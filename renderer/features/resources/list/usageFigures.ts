@@ -5,9 +5,9 @@ import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
 import type { Figure, MetricsState, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Between two tellings of what is on screen while one scrolls. Milliseconds. */
+/** The minimum interval between requests while scrolling. */
 const pace = 120
-/** Rows that main answers at once, as its contract says. */
+/** The protocol's limit on rows per request. */
 const mostRows = 400
 
 export type FiguredKind = 'pods' | 'nodes'
@@ -30,10 +30,10 @@ export interface UsageTarget {
   readonly namespaces: readonly string[]
 }
 
-/** Columns of figures, by the unit in which they count. */
+/** Maps each usage column to its unit. */
 const units: Readonly<Record<string, Unit>> = { CPU: 'cpu', Memory: 'memory' }
 
-/** The use of CPU and memory beside the rows of a list. Only rows on screen are asked for. */
+/** Provides CPU and memory usage for a list, requesting only the visible rows. */
 export class UsageFigures implements RowFigures {
   readonly #sources: ReadonlyMap<ContextId, Source>
   readonly #bound: BoundWord
@@ -43,7 +43,7 @@ export class UsageFigures implements RowFigures {
   #shown: readonly Row[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  /** @param tell told how the figures of the contexts are doing, whenever that changes */
+  /** @param onMetrics called whenever a context's metrics state changes */
   constructor(target: UsageTarget, tell: (metrics: readonly MetricsState[]) => void) {
     this.#bound = target.kind === 'nodes' ? 'allocatable' : 'limit'
     this.#tell = tell

@@ -3,8 +3,8 @@ import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 
 /**
- * The rows that are selected, else the active one. Selected rows may have left the window: they
- * are kept as they were seen last.
+ * Returns the selected rows, or else the active row. Selected rows that have scrolled out of the loaded
+ * window keep their last known value.
  */
 export function useChosenRows(
   selected: ReadonlySet<string>,

@@ -4,23 +4,20 @@ import { changeSettings, currentSettings, useSettings } from '#renderer/platform
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
-/** How the columns of a kind stand. */
+/** The column preferences for a kind. */
 export interface ColumnChoice {
   readonly isWide: boolean
   readonly hidden: readonly string[]
-  /** Pixels by column name; empty: as wide as their content. */
+  /** Widths in pixels by column name. Other columns fit their content. */
   readonly widths: Readonly<Record<string, number>>
 }
 
 const asServed: ColumnChoice = { isWide: false, hidden: [], widths: {} }
 
-/** Choices that the settings do not show yet, by kind. The next change builds on them. */
+/** Changes not yet reflected in the settings, by kind, so that consecutive changes build on each other. */
 const pending = new Map<string, ColumnChoice>()
 
-/**
- * The columns of a list: as its address says, for one that was handed over with its columns,
- * else as they were chosen last for this kind.
- */
+/** Returns the columns specified in the URL, or else the saved preferences for the kind. */
 export function useColumnChoice(kind: string, query: ListQuery): ColumnChoice {
   const kept = chosen(useSettings(), kind)
   useEffect(() => {
@@ -31,7 +28,7 @@ export function useColumnChoice(kind: string, query: ListQuery): ColumnChoice {
     : kept
 }
 
-/** Keeps part of the choice for all lists of the kind. */
+/** Saves column preferences for all lists of a kind. */
 export function keepColumns(kind: string, part: Partial<ColumnChoice>): void {
   const settings = currentSettings()
   if (settings === null) return
@@ -52,8 +49,8 @@ function chosen(settings: Settings | null, kind: string): ColumnChoice {
 type Widths = ColumnChoice['widths']
 
 /**
- * The widths, and what takes a new one. What was just chosen holds at once: keys that are held
- * down come faster than the settings answer.
+ * Returns the widths and a resize function. Updates are optimistic, because key repeats arrive faster than
+ * the settings are saved.
  */
 export function useWidths(
   kind: string,
@@ -73,7 +70,7 @@ export function useWidths(
   return [widths, resize]
 }
 
-/** The widths once a column was given one by hand, or fits its content again; in the order of the names. */
+/** Sets a column's width, or resets it if `pixels` is null. The result is sorted by name. */
 export function resized(widths: Widths, column: string, pixels: number | null): Widths {
   const others = Object.entries(widths).filter(([name]) => name !== column)
   const all = pixels === null ? others : [...others, [column, pixels] as const]

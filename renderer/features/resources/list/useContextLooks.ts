@@ -7,7 +7,7 @@ export interface ContextLooks {
   readonly name: (context: ContextId) => string
   readonly nameOf: (row: Row) => string
   readonly colourOf: (row: Row) => number
-  /** The name as the column of contexts shows it: rows that may be old say so. */
+  /** The text for the Context column, with a suffix if the row is stale. */
   readonly cellOf: (row: Row) => string
 }
 
@@ -15,7 +15,7 @@ export interface ContextLooks {
 export function useContextLooks(sources: readonly SourceStatus[]): ContextLooks {
   const list = useContextList()
   const name = useContextLabels()
-  // Joined, so that the looks stay the same while nobody's state changes.
+  // Joined into a string, so that the memo is stable until a context's state changes.
   const oldOnes = oldContexts(sources).join('\n')
   return useMemo(() => {
     const old = new Set(oldOnes.split('\n'))
@@ -29,7 +29,7 @@ export function useContextLooks(sources: readonly SourceStatus[]): ContextLooks 
   }, [list, name, oldOnes])
 }
 
-/** Contexts whose rows were read before something went wrong. */
+/** Returns the contexts whose rows may be out of date. */
 export function oldContexts(sources: readonly SourceStatus[]): readonly ContextId[] {
   const old = sources.filter(({ status }) => 'since' in status && status.since !== undefined)
   return [...new Set(old.map(({ context }) => context))]

@@ -5,7 +5,7 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { listKey, tellListFacts } from '../facts.ts'
 import { kindKey } from '../kinds.ts'
 
-/** Tells the frame around a list how it stands. */
+/** Publishes a list's statistics to the app shell. */
 export function useFacts(context: ContextId, resource: Resource, snapshot: TableSnapshot): void {
   const key = listKey(context, kindKey(resource))
   const { matching, total, changesPerSecond, sources, isKnown, error } = snapshot
@@ -19,7 +19,7 @@ export function useFacts(context: ContextId, resource: Resource, snapshot: Table
   useEffect(() => () => tellListFacts(key, null), [key])
 }
 
-/** A merged list of which some contexts are live is live in part, whatever the others do. */
+/** A merged list is partially live if some, but not all, of its sources are live. */
 export function mergedLiveness(sources: readonly SourceStatus[]): Liveness {
   const isMerged = new Set(sources.map(({ context }) => context)).size > 1
   const live = sources.filter(({ status }) => status.phase === 'live')

@@ -23,7 +23,7 @@ export interface ListRowsInFront {
   readonly operations: readonly OperationAction[]
 }
 
-/** Offers the palette what can be done with the rows, while the list is in front. */
+/** Registers the rows' actions with the command palette while the list is active. */
 export function useListActions(rows: ListRowsInFront): void {
   const isActive = useIsViewActive()
   const latest = useRef(rows)
@@ -92,12 +92,12 @@ function offered(row: Row, refOf: (row: Row) => ObjectRef): readonly ListAction[
   }))
 }
 
-/** What leads into the containers behind a row, where its context runs any. */
+/** Returns the container actions, such as logs and shell, that are available for a row. */
 export function streamActionsOfRow(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
   return offeredActions(actionsOfRow(row, refOf), entryOf(row))
 }
 
-/** Does what a key means for a row beside its tabs: edits it, or leads into its containers. */
+/** Runs the edit or container action bound to a command. */
 export function runRowKey(command: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
   if (row === undefined) return
   if (command === 'edit') editObject(row.context, refOf(row))

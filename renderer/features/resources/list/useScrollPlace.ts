@@ -2,21 +2,17 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, navigate } from '#renderer/routing/index.ts'
 
-/** Scrolling has come to rest after so many milliseconds. */
 const rest = 400
 
 export interface ScrollPlace {
   readonly row: number
   readonly matching: number
-  /** No more rows are to come for now. */
+  /** True once all sources have finished loading. */
   readonly isWhole: boolean
   readonly rowHeight: number
 }
 
-/**
- * Keeps the first row in sight in the address, and brings a list that is opened by such an address
- * to that row as soon as it is there.
- */
+/** Stores the first visible row in the URL, and restores that position once the row has loaded. */
 export function useScrollPlace(place: RefObject<HTMLElement | null>, scroll: ScrollPlace): void {
   const { row, matching, isWhole, rowHeight } = scroll
   const isActive = useIsViewActive()
@@ -37,7 +33,7 @@ export function useScrollPlace(place: RefObject<HTMLElement | null>, scroll: Scr
     let timer: ReturnType<typeof setTimeout> | undefined
     const onScroll = (event: Event) => {
       if (event.target !== gridIn(element)) return
-      // Whoever scrolls is where he wants to be.
+      // Cancel the pending restore once the user scrolls.
       wanted.current = 0
       clearTimeout(timer)
       timer = setTimeout(() => tell(element, height.current), rest)
@@ -53,7 +49,7 @@ export function useScrollPlace(place: RefObject<HTMLElement | null>, scroll: Scr
 function tell(element: HTMLElement, rowHeight: number): void {
   const address = currentAddress()
   const grid = gridIn(element)
-  // The view may have gone behind another one meanwhile.
+  // The view may have been hidden during the debounce.
   if (address.view !== 'list' || grid === null || grid.offsetParent === null) return
   const row = Math.round(grid.scrollTop / rowHeight)
   if (row === address.query.row) return

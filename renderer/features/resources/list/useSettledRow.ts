@@ -4,7 +4,7 @@ import type { Row } from '#shared/ipc/index.ts'
 /** Shorter than a deliberate key press, longer than key repeat. */
 const settleMs = 120
 
-/** Follows the active row, but skips the rows that a held key passes over. */
+/** Debounces the active row, skipping the rows passed while a key is held down. */
 export function useSettledRow(row: Row | undefined): Row | undefined {
   const [settled, setSettled] = useState(row)
   const movedAt = useRef(0)

@@ -7,15 +7,15 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { type FiguredKind, UsageFigures } from './usageFigures.ts'
 
 export interface ListUsage {
-  /** Null where the kind has no figures, or nobody looks. */
+  /** Null if the kind has no usage metrics or the view is hidden. */
   readonly figures: UsageFigures | null
-  /** Whether there is something to show. */
+  /** True once any metrics have loaded. */
   readonly hasFigures: boolean
-  /** What must be said of the figures. */
+  /** The metrics state of each context. */
   readonly metrics: readonly MetricsState[]
 }
 
-/** Columns of figures as the column chooser knows them. */
+/** The usage columns offered in the column chooser. */
 export const figureColumns: readonly Column[] = [
   { name: 'CPU', description: 'CPU usage, relative to the limit or request', type: 'number', priority: 0 },
   {
@@ -26,7 +26,7 @@ export const figureColumns: readonly Column[] = [
   },
 ]
 
-/** The use of CPU and memory beside the rows of pods and nodes, while somebody looks. */
+/** Loads CPU and memory usage for Pod and Node lists while the view is visible. */
 export function useUsageFigures(
   contexts: readonly ContextId[],
   { group, resource }: Resource,
@@ -55,7 +55,7 @@ export function useUsageFigures(
   return { figures, hasFigures: metrics.some(({ at }) => at > 0), metrics }
 }
 
-/** The columns with those of figures before the age, where there are any and they are not left out. */
+/** Inserts the visible usage columns before the Age column. */
 export function withFigures(
   columns: readonly ShownColumn[],
   hasFigures: boolean,

@@ -5,15 +5,15 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import { fetchYaml, type YamlRun } from './copying.ts'
 
 export interface YamlCopying {
-  /** While it runs, and afterwards where some objects could not be had; else null. */
+  /** Set while the copy is running, and afterward if some objects failed to load. */
   readonly state: YamlCopy | null
   readonly isRunning: boolean
   readonly start: (rows: readonly Row[]) => void
-  /** Gives up, or puts the result away. */
+  /** Cancels the copy or dismisses its result. */
   readonly end: () => void
 }
 
-/** Copies whole objects as YAML, with progress, and keeps what could not be had for the reader. */
+/** Copies full objects as YAML, tracking progress and failures. */
 export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopying {
   const [state, setState] = useState<YamlCopy | null>(null)
   const [isRunning, setIsRunning] = useState(false)

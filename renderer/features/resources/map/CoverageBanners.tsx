@@ -4,7 +4,7 @@ import type { ResourceMap } from '#shared/ipc/index.ts'
 import { counted } from '#shared/text/index.ts'
 import styles from './Map.module.css'
 
-/** What the map does not show, or may show wrongly. */
+/** Banners for data that is stale or missing from the map. */
 export function CoverageBanners({
   map,
   hasFrames,

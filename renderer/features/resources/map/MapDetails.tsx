@@ -93,7 +93,7 @@ export function MapDetails({
   )
 }
 
-/** Waits a moment, so that traces delay neither the first paint nor moving through cards by keyboard. */
+/** Delayed, so that traces do not slow down the first paint or keyboard navigation. */
 const Admission = memo(function Admission(props: AdmissionProps): ReactNode {
   return useLater(300) && <ObjectAdmission {...props} />
 }, isEqual)

@@ -13,7 +13,7 @@ interface NodeMenuProps {
   readonly onClose: () => void
 }
 
-/** The menu of a list row, for a node. It reads the object to find out which actions apply. */
+/** The object context menu for a map node. It loads the object to determine which actions apply. */
 export function NodeMenu({ context, objectRef, at, onClose }: NodeMenuProps): ReactNode {
   const object = useStream('objects.watch', { context, ref: objectRef }).value?.object ?? null
   const kind = kindOf(useDiscovery(context)?.resources, objectRef.resource)

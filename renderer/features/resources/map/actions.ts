@@ -1,4 +1,4 @@
-/** What can be done with a group or a node of the map. */
+/** Actions for the map's groups and nodes. */
 
 import { editObject } from '#renderer/components/panels/review.ts'
 import type { MenuEntry } from '#renderer/components/ui/index.ts'
@@ -10,7 +10,7 @@ import { isExpandable, type MapItem } from './toGraph.ts'
 
 export interface ActionSources {
   readonly context: ContextId
-  /** The address that shows only the item's group. Null if it is already shown alone. */
+  /** Returns the URL that shows only this group, or null if it is already shown alone. */
   readonly groupAddress: (group: MapItem['group']) => string | null
   readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
 }
@@ -53,7 +53,7 @@ function cardActions(item: MapItem, { setExpanded }: ActionSources): readonly Me
 
 const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 'fields', 'events'])
 
-/** Runs an object shortcut, as on a list row. Returns whether the command is one. */
+/** Runs an object shortcut, as on a list row. Returns true if the command was handled. */
 export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
   const entry = currentContexts().find(({ id }) => id === context) ?? null
   const stream = streamActions(context, ref, entry).find(({ action }) => action === command)

@@ -15,9 +15,9 @@ export interface DeletionNoticeProps {
   readonly isGone: boolean
 }
 
-/** That an object is being deleted, and why it is still there: who clears its finalizers, what it waits for. */
+/** Shows that an object is terminating, and the finalizers or other causes that block its deletion. */
 export function DeletionNotice({ object, isGone }: DeletionNoticeProps) {
-  // The timestamp is the end of the grace.
+  // `deletionTimestamp` is the end of the grace period.
   const grace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
   const since = Date.parse(String(object.metadata.deletionTimestamp)) - grace * 1000
   if (Number.isNaN(since) || isGone) return null
@@ -55,7 +55,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
             : ' Deletion is blocked by:')}
       </Banner>
       {reasons.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must scroll by keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
         <section className={styles.reasons} aria-label="Deletion blockers" tabIndex={0}>
           <Consequences consequences={reasons} addressOf={other => addressOf.object(context, other)} />
         </section>
@@ -64,7 +64,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
   )
 }
 
-/** The reasons change with the object, of which a later version says more. */
+/** Calls back when the object's version changes, because the blockers may have changed too. */
 function useOnChange(version: unknown, again: () => void): void {
   const seen = useRef(version)
   useEffect(() => {

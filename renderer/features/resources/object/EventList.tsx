@@ -9,7 +9,7 @@ import { EntryTable } from './timeline/EntryTable.tsx'
 import { entryOfEvent } from './timeline/entries.ts'
 import { useEvents } from './timeline/useEvents.ts'
 
-/** Events about the object, the latest first. */
+/** Lists the object's events, newest first. */
 export function EventList({ limit }: { readonly limit: number }) {
   const { value, error, hasUid } = useEvents()
   const isPatient = useLater(200)
@@ -36,7 +36,7 @@ export function NoUid(): ReactNode {
   return <p className={styles.hint}>Cannot look up events, because this object has no UID.</p>
 }
 
-/** What must be said of events that are shown: that they may be old. */
+/** Warns if the events are stale. */
 export function EventsNote({ events: { source } }: { readonly events: ObjectEvents }) {
   const isDisconnected = useIsDisconnected(useSubject().context)
   if (source.state !== 'stale' || isDisconnected) return null
@@ -47,7 +47,7 @@ export function EventsNote({ events: { source } }: { readonly events: ObjectEven
   )
 }
 
-/** Why there are no events. */
+/** Explains why there are no events. */
 export function NoEvents({ events: { source } }: { readonly events: ObjectEvents }) {
   switch (source.state) {
     case 'loading':

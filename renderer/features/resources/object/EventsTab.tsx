@@ -11,7 +11,7 @@ import { useEvents } from './timeline/useEvents.ts'
 
 const noEvents: readonly EventRecord[] = []
 
-/** What happened to the object: its events, its own changes and those of its conditions, on one axis and as a list. */
+/** Shows the object's events, revisions and condition changes as a timeline and a table. */
 export function EventsTab({ state }: { readonly state: ObjectState }) {
   const { object } = useSubject()
   const { value, hasUid } = useEvents()
@@ -22,7 +22,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
   const entries = useMemo(() => entriesOf(object, revisions, events), [object, revisions, events])
   const shown = isEventsOnly ? entries.filter(({ type }) => type === 'event') : entries
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a group that scrolls, no set of fields
+    // biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
     <div className={styles.scrolled} role="group" aria-label="Events" tabIndex={0}>
       <div className={styles.main}>

@@ -22,7 +22,7 @@ import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
 import { useSubject } from './subject.ts'
 
-/** What object this is, how it is doing, and what it belongs to. */
+/** Shows the object's identity, health, owner and actions. */
 export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const { context, ref, object } = useSubject()
   const entry = useContextEntry(context)
@@ -110,9 +110,9 @@ function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
   return <Chip meaning="bad">failed to load</Chip>
 }
 
-/** What leads into the running containers: the usual on a button, the others in a menu. */
+/** Shows the primary container action as a button and the rest in a menu. */
 function StreamActions({ actions }: { readonly actions: readonly StreamAction[] }) {
-  // The object has its logs on a tab; in the dock they stay while one goes elsewhere.
+  // The page already has a Logs tab, so this entry opens the logs in the dock, where they stay open.
   const logs = actions.find(({ id }) => id === 'logs')
   const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
   const menu = [

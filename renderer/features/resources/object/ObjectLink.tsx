@@ -12,7 +12,7 @@ export interface ObjectLinkProps {
   readonly children?: ReactNode
 }
 
-/** A link to an object named by its kind; plain text where the kind is not served. */
+/** Links to an object by kind and name. Renders plain text if the kind is not served. */
 export function ObjectLink({ kind, namespace, name, children }: ObjectLinkProps) {
   const { context, discovery } = useSubject()
   const ref = refOfKind(discovery, kind, namespace, name)

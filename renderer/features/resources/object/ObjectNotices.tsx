@@ -8,7 +8,7 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
 import { useSubject } from './subject.ts'
 
-/** What must be known before anything on the page is believed. */
+/** Banners for clock skew, stale data and deletion. */
 export function ObjectNotices({ state }: { readonly state: ObjectState }) {
   const { context, object } = useSubject()
   return (
@@ -51,7 +51,7 @@ interface NoObjectProps {
   readonly error: AppErrorBody | null
 }
 
-/** The page while there is nothing to show: being read, denied, not there. */
+/** Shown instead of the page while the object is loading, forbidden or not found. */
 export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
   const isPatient = useLater(200)
   const { resource, namespace, name } = objectRef

@@ -24,12 +24,12 @@ import { ViolationNotice } from './ViolationNotice.tsx'
 export interface ObjectViewProps {
   readonly context: ContextId
   readonly objectRef: ObjectRef
-  /** As in the address; an unknown one shows the first. */
+  /** The tab ID from the URL. An unknown ID selects the first tab. */
   readonly tab: string
   readonly violation: PodSecurityViolation | undefined
-  /** What admission does with the object; another part of the product shows it. */
+  /** Injected, because it belongs to another feature. */
   readonly admission: ComponentType<AdmissionTabProps>
-  /** What the pods behind the object wrote; another part of the product too. */
+  /** Injected, because it belongs to another feature. */
   readonly logs: ComponentType<LogsTabProps>
 }
 
@@ -51,7 +51,7 @@ const HistoryTab: ComponentType<{ readonly state: ObjectState }> = lazy(async ()
   default: (await import('./history/HistoryTab.tsx')).HistoryTab,
 }))
 
-/** One object, live. */
+/** The live page of a single object. */
 export function ObjectView({
   context,
   objectRef,
@@ -146,7 +146,7 @@ function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
   }
 }
 
-/** Numbers and letters go to tabs wherever one does not type; others lead into its containers. */
+/** Handles tab and action shortcuts, unless the user is typing. */
 function useObjectKeys(
   resource: Resource,
   select: (tab: string) => void,
@@ -170,7 +170,7 @@ function useObjectKeys(
   })
 }
 
-/** Offers the palette what leads into the containers, while the object is in front. */
+/** Registers the object's actions with the command palette while the view is active. */
 function useOfferedActions(actions: readonly Pick<StreamAction, 'title' | 'aliases' | 'run'>[]): void {
   const isActive = useIsViewActive()
   const latest = useRef(actions)
@@ -183,10 +183,10 @@ function useOfferedActions(actions: readonly Pick<StreamAction, 'title' | 'alias
   }, [isActive])
 }
 
-/** What keeps the keys that are pressed in it; the dock has keys of its own. */
+/** Elements that handle their own keyboard input. */
 const keepers = 'input, textarea, select, [role="dialog"], [role="menu"], [role="listbox"], [data-dock]'
 
-/** The YAML view can be written in by its nature, but takes no text. */
+/** The read-only YAML view is contenteditable, but does not accept text. */
 function isTyping({ target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.closest(keepers) !== null) return true

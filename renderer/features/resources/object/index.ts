@@ -1,5 +1,4 @@
 /**
- * The page of one object of any kind: what matters of it, its YAML, its map, its history, who
- * owns its fields, and its events. Read only; follows the cluster while it is shown.
+ * The live page of an object of any kind, with its summary, YAML, map, history, field managers and events.
  */
 export { ObjectView, type ObjectViewProps } from './ObjectView.tsx'

@@ -3,32 +3,34 @@ import type { Discovery } from '#shared/ipc/index.ts'
 import type { KindName } from '#shared/kinds/index.ts'
 import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 
-/** What the parts of the page are about. */
+/** The object shown on the page. */
 export interface Subject {
   readonly context: ContextId
   readonly ref: ObjectRef
   readonly object: KubeObject
-  /** Null while it is not read. */
+  /** Null until loaded. */
   readonly discovery: Discovery | null
 }
 
 const SubjectContext = createContext<Subject | null>(null)
 export const SubjectProvider = SubjectContext.Provider
 
-/** The object of the page around. */
+/** Returns the enclosing page's object. */
 export function useSubject(): Subject {
   const subject = use(SubjectContext)
   if (subject === null) throw new Error('useSubject must be used inside SubjectProvider')
   return subject
 }
 
-/** A kind as discovery has it, in the preferred version. */
+/** Finds a kind in discovery, preferring the server's preferred version. */
 function findKind(discovery: Discovery | null, { group, kind }: KindName): ResourceInfo | null {
   const found = discovery?.resources.filter(info => info.group === group && info.kind === kind) ?? []
   return found.find(info => info.preferred) ?? found[0] ?? null
 }
 
-/** Where an object named by kind lies; null when the kind is not served, or nobody knows yet. */
+/**
+ * Returns a reference to an object of a kind, or null if the kind is not served or discovery has not loaded.
+ */
 export function refOfKind(
   discovery: Discovery | null,
   kind: KindName,

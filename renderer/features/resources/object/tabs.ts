@@ -13,12 +13,12 @@ const objectTabs = [
 ] as const
 export type ObjectTab = (typeof objectTabs)[number]['id']
 
-/** The tabs of an object of a kind: logs only where there are pods behind it. */
+/** Returns a kind's tabs. Only kinds that have Pods get a Logs tab. */
 export function tabsOf(resource: Resource): readonly (typeof objectTabs)[number][] {
   return hasLogs(resource) ? objectTabs : objectTabs.filter(({ id }) => id !== 'logs')
 }
 
-/** The tab of an address; an unknown name is the first, and so is one that the kind has not. */
+/** Parses a tab ID from a URL, falling back to Summary if the kind has no such tab. */
 export function tabOf(name: string, resource: Resource): ObjectTab {
   return tabsOf(resource).find(tab => tab.id === name)?.id ?? 'summary'
 }

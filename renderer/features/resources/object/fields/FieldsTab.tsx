@@ -6,10 +6,10 @@ import styles from '../Object.module.css'
 import fields from './Fields.module.css'
 import { type ManagerEntry, managerName, ownershipOf, type SharedField } from './owned.ts'
 
-/** Paths shown of one manager before all are asked for. */
+/** The number of paths listed per manager before "Show all". */
 const few = 60
 
-/** Who owns which fields: by manager, way of writing and time. */
+/** Lists the fields that each manager owns, with the operation and time. */
 export function FieldsTab({ object }: { readonly object: KubeObject }) {
   const [filter, setFilter] = useState('')
   const { entries, shared } = useMemo(() => ownershipOf(object), [object])
@@ -28,7 +28,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
         </div>
         <span className="hint-text">{managersText(entries)}</span>
       </div>
-      {/* biome-ignore lint/a11y/useSemanticElements: a group that scrolls, no set of fields */}
+      {/* biome-ignore lint/a11y/useSemanticElements: this is a scrollable group, not a fieldset */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
       <div className={styles.scrolled} role="group" aria-label="Managers and their fields" tabIndex={0}>
         <div className={fields.columns}>
@@ -135,11 +135,11 @@ function fieldsText(found: number, total: number): string {
   return found === total ? counted(total, 'field') : `${found} of ${counted(total, 'field')}`
 }
 
-/** A path that breaks before a step rather than within a word. */
+/** Renders a path that wraps only between segments. */
 function PathText({ path }: { readonly path: string }) {
   const steps = visibleText(path).split(/(?=[.[])/)
   return steps.map((step, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: a step is its place in the path
+    // biome-ignore lint/suspicious/noArrayIndexKey: path segments are identified by position
     <Fragment key={index}>
       {index > 0 && <wbr />}
       {step}

@@ -6,7 +6,7 @@ import {
   readOwnedFields,
 } from '#shared/kube/index.ts'
 
-/** One entry of managedFields, its paths as text. */
+/** A managedFields entry with formatted paths. */
 export interface ManagerEntry {
   readonly key: string
   readonly owner: FieldOwner
@@ -21,11 +21,11 @@ export interface SharedField {
 export interface FieldOwnership {
   /** Latest write first. */
   readonly entries: readonly ManagerEntry[]
-  /** Fields that several managers own: whoever applies another value meets a conflict. */
+  /** Fields owned by several managers. Applying a different value causes a conflict. */
   readonly shared: readonly SharedField[]
 }
 
-/** Who owns what, for reading. */
+/** Summarizes an object's managedFields for display. */
 export function ownershipOf(object: KubeObject): FieldOwnership {
   const owned = readOwnedFields(object)
   const entries = owned
@@ -49,12 +49,12 @@ export function ownershipOf(object: KubeObject): FieldOwnership {
   return { entries, shared }
 }
 
-/** The manager, with the subresource it wrote through: these are different owners. */
+/** Includes the subresource, because writes through it count as a separate owner. */
 export function managerName(owner: FieldOwner): string {
   return owner.subresource === '' ? owner.manager : `${owner.manager} (${owner.subresource})`
 }
 
-/** Maps and items that have owned fields below say nothing by themselves. */
+/** Omits paths that are ancestors of other owned paths. */
 function leavesOf(paths: readonly FieldPath[]): readonly FieldPath[] {
   const inner = new Set<string>()
   for (const path of paths)

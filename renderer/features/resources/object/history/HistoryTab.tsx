@@ -11,7 +11,7 @@ import { compareRevisions } from './comparison.ts'
 import { pairOf } from './pair.ts'
 import { RevisionList } from './RevisionList.tsx'
 
-/** Versions seen since the object was opened and those the cluster keeps, any two side by side. */
+/** Compares any two observed versions or rollout revisions of the object. */
 export function HistoryTab({ state }: { readonly state: ObjectState }) {
   const { revisions, keptError } = state
   const [chosen, setChosen] = useState<{ readonly before: string | null; readonly after: string | null }>({
@@ -57,11 +57,11 @@ function OneRevision() {
 interface ComparisonProps {
   readonly before: Revision
   readonly after: Revision
-  /** Id of the version that the page holds already. */
+  /** The ID of the version that is already loaded. */
   readonly newest: string | undefined
 }
 
-/** The object of a version: the newest seen one is at hand, others are asked for. */
+/** Returns a revision's object, fetching it unless it is the current version. */
 function useRevision({ id, origin }: Revision, newest: string | undefined) {
   const { context, ref, object } = useSubject()
   const isAtHand = id === newest && origin === 'seen'

@@ -10,7 +10,7 @@ interface RevisionListProps {
   readonly onChoose: (chosen: { readonly before: string | null; readonly after: string | null }) => void
 }
 
-/** Versions to choose two of, newest first. */
+/** Lists revisions, newest first, with radio buttons to select two of them. */
 export function RevisionList({ revisions, before, after, onChoose }: RevisionListProps) {
   const choose = { before: before ?? null, after: after ?? null }
   const group = (title: string, origin: Revision['origin']) => {

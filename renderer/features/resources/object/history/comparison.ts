@@ -12,9 +12,9 @@ import type { Revision } from '#shared/ipc/index.ts'
 import { at, isMapping, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 
 export interface ComparisonOptions {
-  /** Overlooks what the server or a controller sets by itself, status included. */
+  /** Ignores the status and other fields set by the server or controllers. */
   readonly withoutServerFields: boolean
-  /** Overlooks defaults that only one side has. */
+  /** Ignores default values that only one side has. */
   readonly withoutDefaults: boolean
   readonly shape: Shape
 }
@@ -24,7 +24,7 @@ export interface Comparison {
   readonly changes: number
 }
 
-/** Two versions of one object, reduced to what both can hold. */
+/** Diffs two revisions. If either is only a Pod template, only the templates are compared. */
 export function compareRevisions(
   before: { readonly revision: Revision; readonly object: KubeObject },
   after: { readonly revision: Revision; readonly object: KubeObject },
@@ -43,7 +43,7 @@ export function compareRevisions(
   return { rows: diffLines(node), changes: changesOf(node).length }
 }
 
-/** `spec.template` alone, without the label and annotations that controllers add to it. */
+/** Extracts `spec.template`, without its `creationTimestamp`. */
 function templateOf(object: KubeObject): unknown {
   const template = at(object, 'spec', 'template')
   const metadata = isMapping(template) && isMapping(template.metadata) ? template.metadata : null

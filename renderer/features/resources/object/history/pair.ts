@@ -1,14 +1,14 @@
 import type { Revision } from '#shared/ipc/index.ts'
 
-/** Ids of the versions to compare; null: not chosen. */
+/** The IDs of the revisions to compare. Null uses the default. */
 export interface ChosenPair {
   readonly before: string | null
   readonly after: string | null
 }
 
 /**
- * What was chosen, or else the newest version and the latest one that differs from it in more
- * than its status. Null while there is but one version.
+ * Returns the selected revisions. Defaults to the newest one and the latest that differs from it in more than
+ * status. Returns null if there is only one revision.
  */
 export function pairOf(
   revisions: readonly Revision[],
@@ -27,6 +27,6 @@ function earlierThan(revisions: readonly Revision[], after: Revision): Revision 
   if (after.origin === 'kept') return revisions[place + 1]
   let telling = place
   while (telling < seen.length && seen[telling]?.isStatusOnly === true) telling++
-  // The newest kept template is the present one: the one before it tells something.
+  // The newest rollout revision is the current template, so prefer the one before it.
   return seen[telling + 1] ?? kept[1] ?? seen[place + 1] ?? kept[0]
 }

@@ -19,7 +19,7 @@ export function CausedProblems({ shownId }: { readonly shownId: string | undefin
       ? affectsNamespace(problem, ref.name)
       : problem.chain.some(each => objectKey(each) === ownKey) &&
         problem.affected.some(each => objectKey(each) !== ownKey))
-  // Problems of the whole cluster follow the object's own.
+  // List cluster-wide problems last.
   const problems = (useProblems(context)?.problems ?? [])
     .filter(isRelevant)
     .sort((a, b) => Number(!a.namespaces) - Number(!b.namespaces))

@@ -6,10 +6,10 @@ import { DataValue } from './DataValue.tsx'
 import { type DataEntry, maskedSize } from './data.ts'
 
 const rowHeight = 26
-/** From this many keys on, a filter helps. */
+/** The filter is shown for at least this many keys. */
 const manyKeys = 12
 
-/** Keys of a ConfigMap or Secret beside the value of the chosen one; any number of keys. */
+/** Lists the keys of a ConfigMap or Secret, with the selected key's value beside them. */
 export function DataSection({ entries }: { readonly entries: readonly DataEntry[] }) {
   const [filter, setFilter] = useState('')
   const [chosen, setChosen] = useState<string | null>(null)

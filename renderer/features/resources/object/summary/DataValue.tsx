@@ -7,7 +7,7 @@ import { useSubject } from '../subject.ts'
 import { bytesOfBase64, hexDump, textOfBytes } from './bytes.ts'
 import { type DataEntry, maskedSize } from './data.ts'
 
-/** The value of one key: text as text, binary as hex, a Secret's only once asked for. */
+/** Shows a key's value as text, or as hex if it is binary. Secret values stay hidden until revealed. */
 export function DataValue({ entry }: { readonly entry: DataEntry }) {
   if (entry.type === 'masked') return <MaskedValue entry={entry} />
   if (entry.type === 'binary') return <Base64Value name={entry.key} base64={entry.text} />
@@ -31,7 +31,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
       (failure: unknown) => setError(errorBody(failure)),
     )
   }
-  // A value that changed meanwhile is hidden again: what was shown is not what is stored.
+  // Hide a revealed value again if it has changed on the server.
   if (base64 !== null && base64.mask === entry.text)
     return (
       <Base64Value name={entry.key} base64={base64.value}>
@@ -89,7 +89,7 @@ function Base64Value({
 interface ValueProps {
   readonly name: string
   readonly text: string
-  /** What to copy where it is not the text shown: base64 of binary values. */
+  /** Overrides `text` when copying. Used for the base64 form of binary values. */
   readonly copied?: string
   readonly children: ReactNode
 }

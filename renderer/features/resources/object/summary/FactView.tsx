@@ -16,7 +16,7 @@ export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
 
 interface FactTableProps {
   readonly table: FactTable
-  /** Behind the title. */
+  /** Shown after the title. */
   readonly actions?: ReactNode
 }
 
@@ -73,7 +73,7 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
   )
 }
 
-/** Names stay whole; what is longest gives way, so that no column is cut off where it is narrow. */
+/** Names never wrap and image references do, so that no column is cut off in a narrow window. */
 function lookOf(column: string): string {
   if (column === 'Name') return styles.whole ?? ''
   return column === 'Image' ? (styles.breaking ?? '') : ''
@@ -83,7 +83,7 @@ function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
   return (
     <span className={styles.parts}>
       {parts.map((part, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: parts have no identity beyond their place
+        // biome-ignore lint/suspicious/noArrayIndexKey: parts have no stable ID
         <Part key={index} part={part} />
       ))}
     </span>

@@ -8,12 +8,12 @@ interface LabelListProps {
   readonly values: unknown
 }
 
-/** Longer values fold; 120 characters are about two lines. */
+/** Longer values are collapsed. 120 characters is about two lines. */
 const longValue = 120
 /** Repeats the whole object, so it starts hidden. */
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** Labels or annotations, one a line, empty values shown as such. */
+/** Lists labels or annotations, one per line. */
 export function LabelList({ title, values }: LabelListProps) {
   const entries = isMapping(values) ? Object.entries(values).sort(([a], [b]) => (a < b ? -1 : 1)) : []
   if (entries.length === 0) return null

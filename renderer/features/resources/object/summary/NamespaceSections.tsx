@@ -43,7 +43,7 @@ const sections: readonly KindSectionProps[] = [
   },
 ]
 
-/** What limits the workloads in a namespace. */
+/** Shows the policies, quotas and limits that apply to a namespace. */
 export function NamespaceSections(): ReactNode {
   const { context, object } = useSubject()
   const { Coverage } = use(AdmissionSlot)

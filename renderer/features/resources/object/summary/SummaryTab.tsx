@@ -24,10 +24,10 @@ import { NodeSections } from './usage/NodeSections.tsx'
 import { usageSubject } from './usage/subject.ts'
 import { UsageSection } from './usage/UsageSection.tsx'
 
-/** Events shown here; the tab has all. */
+/** The Events tab shows the rest. */
 const fewEvents = 6
 
-/** What matters of the object, on one page. */
+/** An overview of the object's key fields, problems, conditions and recent events. */
 export function SummaryTab() {
   const { context, ref, object } = useSubject()
   const { facts, tables } = factsOf(object)

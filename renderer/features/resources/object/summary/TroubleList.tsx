@@ -3,7 +3,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import styles from '../../list/ResourceList.module.css'
 import type { Trouble } from './trouble.ts'
 
-/** Containers that do not run, before everything else. */
+/** Shows a panel for each failing container. */
 export function TroubleList({ troubles }: { readonly troubles: readonly Trouble[] }) {
   return troubles.map(trouble => (
     <Panel key={trouble.container} meaning="bad">

@@ -5,7 +5,7 @@ import { useSubject } from '../subject.ts'
 import { FactTableView } from './FactView.tsx'
 import { healthTable } from './webhookHealth.ts'
 
-/** How the webhooks of this configuration do; the Webhooks view has the whole of it. */
+/** Summarizes the health of this configuration's webhooks. */
 export function WebhookHealth() {
   const { context, ref } = useSubject()
   const { value } = useStream('admission.webhooks', { context })

@@ -1,6 +1,6 @@
 import { decodeUtf8 } from '#shared/text/index.ts'
 
-/** Bytes of base64, or null where it is none. */
+/** Returns null if the input is not valid base64. */
 export function bytesOfBase64(base64: string): Uint8Array | null {
   try {
     return Uint8Array.from(atob(base64), character => character.charCodeAt(0))
@@ -9,7 +9,7 @@ export function bytesOfBase64(base64: string): Uint8Array | null {
   }
 }
 
-/** The text, or null when the bytes are no text a person could read. */
+/** Decodes UTF-8 text. Returns null if the bytes are invalid or contain control characters. */
 export function textOfBytes(bytes: Uint8Array): string | null {
   const text = decodeUtf8(bytes)
   return text === null || /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text
@@ -17,7 +17,7 @@ export function textOfBytes(bytes: Uint8Array): string | null {
 
 const width = 16
 
-/** Offsets, bytes and characters, as `xxd` prints them. */
+/** Formats bytes like `xxd`, with offsets, hex values and ASCII characters. */
 export function hexDump(bytes: Uint8Array, limit = 4096): string {
   const lines: string[] = []
   for (let offset = 0; offset < Math.min(bytes.length, limit); offset += width) {
@@ -30,7 +30,7 @@ export function hexDump(bytes: Uint8Array, limit = 4096): string {
   return lines.join('\n')
 }
 
-/** `1 byte`, `512 bytes`, `12.5 KiB`. */
+/** Formats a size such as `1 byte`, `512 bytes` or `12.5 KiB`. */
 export function sizeText(bytes: number): string {
   if (bytes === 1) return '1 byte'
   if (bytes < 1024) return `${bytes} bytes`

@@ -90,7 +90,7 @@ function rolesOf(node: KubeObject): readonly string[] {
     .map(label => label.slice(rolePrefix.length))
 }
 
-/** Labels by which pods are placed. */
+/** Node labels commonly used for scheduling. */
 const placing = [
   ['Zone', 'topology.kubernetes.io/zone'],
   ['Region', 'topology.kubernetes.io/region'],
@@ -101,7 +101,7 @@ function labelFacts(node: KubeObject): readonly Fact[] {
   return placing.flatMap(([term, label]) => fact(term, scalar(node.metadata.labels?.[label])))
 }
 
-/** Kubelets name fifty images at most, the largest. */
+/** The kubelet reports only the 50 largest images. */
 function imagesText(node: KubeObject): string {
   const images = listAt(node, 'status', 'images')
   const bytes = images.reduce<number>((sum, image) => sum + (numberAt(image, 'sizeBytes') ?? 0), 0)
@@ -179,7 +179,7 @@ export function bindingFacts(binding: KubeObject): Facts {
   }
 }
 
-/** Webhooks in their order, each with what it calls; the Webhooks view tells more. */
+/** Lists a configuration's webhooks and their endpoints, in order. */
 export function webhookFacts(configuration: KubeObject): Facts {
   const rows = listAt(configuration, 'webhooks').map(webhook => {
     const reference = at(webhook, 'clientConfig', 'service')

@@ -3,12 +3,15 @@ import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 /** One key of a ConfigMap or Secret. */
 export interface DataEntry {
   readonly key: string
-  /** `masked`: the value stays in main until it is asked for; `text` is its size in words then. */
+  /** A `masked` value stays in the main process until it is revealed, and `text` describes its size. */
   readonly type: 'text' | 'binary' | 'masked'
   readonly text: string
 }
 
-/** Every key of `data`, `binaryData` and `stringData`, sorted by name; null for kinds without. */
+/**
+ * Returns the sorted keys of `data`, `binaryData` and `stringData`. Null for kinds other than ConfigMap and
+ * Secret.
+ */
 export function dataOf(object: KubeObject): readonly DataEntry[] | null {
   const isSecret = object.apiVersion === 'v1' && object.kind === 'Secret'
   if (!isSecret && !(object.apiVersion === 'v1' && object.kind === 'ConfigMap')) return null
@@ -29,7 +32,7 @@ function read(values: unknown, type: DataEntry['type']): readonly DataEntry[] {
   }))
 }
 
-/** The size out of a mask such as `(12 bytes, fingerprint 3fa9c1)`. */
+/** Extracts the size from a mask such as `(12 bytes, fingerprint 3fa9c1)`. */
 export function maskedSize(mask: string): string {
   return /^\((\d+ bytes?)/.exec(mask)?.[1] ?? mask
 }

@@ -2,10 +2,10 @@ import type { Meaning } from '#shared/ipc/index.ts'
 import type { KindName } from '#shared/kinds/index.ts'
 import { type ContextId, timeAt } from '#shared/kube/index.ts'
 
-/** One piece of a value, so that kinds say what to show and not how. */
+/** A declarative piece of a summary value, independent of how it is rendered. */
 export type FactPart =
   | { readonly type: 'text'; readonly text: string }
-  /** A name or an expression, in the monospace face. */
+  /** Monospace text, such as a name or an expression. */
   | { readonly type: 'code'; readonly text: string }
   | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning | null }
   | { readonly type: 'time'; readonly at: number }
@@ -24,7 +24,7 @@ export interface FactTable {
   readonly rows: readonly (readonly (readonly FactPart[])[])[]
 }
 
-/** What matters of one object. */
+/** The summary of one object. */
 export interface Facts {
   readonly facts: readonly Fact[]
   readonly tables: readonly FactTable[]
@@ -63,20 +63,20 @@ export function scalarText(value: unknown): string {
   return ['string', 'number', 'bigint'].includes(typeof value) ? String(value) : ''
 }
 
-/** A fact, or nothing where there is no value. */
+/** Returns a single fact, or an empty array if all parts are null. */
 export function fact(term: string, ...parts: readonly (FactPart | null)[]): readonly Fact[] {
   const present = parts.filter(part => part !== null)
   return present.length === 0 ? [] : [{ term, parts: present }]
 }
 
-/** A scalar as it stands in the object; null where there is none. */
+/** Converts a scalar to a part. Returns null for empty strings and non-scalar values. */
 export function scalar(value: unknown): FactPart | null {
   if (typeof value === 'string') return value === '' ? null : code(value)
   if (['number', 'bigint', 'boolean'].includes(typeof value)) return text(String(value))
   return null
 }
 
-/** File modes are stored as decimal numbers and meant as octal ones: `420 (0644)`. */
+/** File modes are stored in decimal but usually read in octal: `420 (0644)`. */
 export function modeText(mode: number): string {
   return `${mode} (0${mode.toString(8)})`
 }

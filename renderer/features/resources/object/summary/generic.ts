@@ -1,4 +1,4 @@
-/** The summary of kinds that have none of their own: short fields as facts, and lists of objects as tables. */
+/** The fallback summary, which shows short fields as facts and lists of objects as tables. */
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { counted, excerpt } from '#shared/text/index.ts'
 import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'
@@ -47,7 +47,7 @@ function leavesOf(path: string, value: unknown, depth: number): readonly (readon
   return entries.flatMap(([name, field]) => leavesOf(`${path}.${name}`, field, depth + 1))
 }
 
-/** The same places that `conditionsOf` reads. */
+/** Matches the paths that `getConditions` reads. */
 function isShownAsConditions(path: string, value: unknown): boolean {
   return Array.isArray(value) && /^status(\.[^.]+)?\.conditions$/.test(path)
 }

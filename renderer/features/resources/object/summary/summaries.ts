@@ -71,7 +71,7 @@ const byKind: ReadonlyMap<string, Summarize> = new Map([
   ...each(policyReportFacts, 'openreports.io', 'Report ClusterReport'),
 ])
 
-/** What matters of an object of any kind. */
+/** Returns the summary of an object of any kind. */
 export function factsOf(object: KubeObject): Facts {
   const { group, kind } = kindOf(object)
   return (byKind.get(`${group}/${kind}`) ?? genericFacts)(object)

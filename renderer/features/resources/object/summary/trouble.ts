@@ -1,7 +1,7 @@
 import type { Cause } from '#shared/kinds/index.ts'
 import { type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
-/** What is wrong with one container, as evidence: its state, its last end, what it said. */
+/** The state, message and last exit of a failing container. */
 export interface Trouble {
   readonly container: string
   readonly state: string
@@ -12,7 +12,9 @@ export interface Trouble {
 
 const passing: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing'])
 
-/** Containers of a Pod that wait for a bad reason or ended with an error; empty for other kinds. */
+/**
+ * Returns a Pod's containers that are waiting because of an error or exited with one. Empty for other kinds.
+ */
 export function troublesOf(object: KubeObject): readonly Trouble[] {
   if (object.kind !== 'Pod') return []
   return ['initContainerStatuses', 'containerStatuses']
@@ -35,7 +37,10 @@ export function troublesOf(object: KubeObject): readonly Trouble[] {
     })
 }
 
-/** Removes what the cause above already says. A trouble stays if it adds an exit code or a restart count. */
+/**
+ * Removes messages that the cause already includes. A failure is kept if it adds an exit code or a restart
+ * count.
+ */
 export function withoutRepeats(troubles: readonly Trouble[], cause: Cause | null): readonly Trouble[] {
   if (cause === null) return troubles
   const said = `${cause.title}\n${cause.detail}`

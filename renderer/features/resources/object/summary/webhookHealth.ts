@@ -5,13 +5,12 @@ import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { chip, code, type FactTable, text } from './fact.ts'
 
-/** Whether an object configures webhooks, so that its page tells how they do. */
 export function configuresWebhooks(object: KubeObject): boolean {
   const { group, kind } = kindOf(object)
   return group === 'admissionregistration.k8s.io' && kind.endsWith('WebhookConfiguration')
 }
 
-/** How the webhooks of one configuration do, in the words of the Webhooks view. */
+/** Builds the health table for a configuration's webhooks, with the same labels as the Webhooks view. */
 export function healthTable(
   webhooks: readonly WebhookEntry[],
   { resource, name }: ObjectRef,
