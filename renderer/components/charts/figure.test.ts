@@ -15,11 +15,11 @@ test.each([
   ['memory', 345.4 * 2 ** 20, '345Mi'],
   ['memory', 1.25 * 2 ** 30, '1.25Gi'],
   ['memory', 3 * 2 ** 50, '3Pi'],
-] as const)('%s of %d reads %s', (unit, value, text) => {
+] as const)('formats %s value %d as %s', (unit, value, text) => {
   expect(amountText(unit, value)).toBe(text)
 })
 
-test('whole cores are named, small shares are not nothing', () => {
+test('adds a unit to whole cores and does not round small shares to zero', () => {
   expect([amountWords('cpu', 1000), amountWords('cpu', 1500), amountWords('cpu', 20)]).toEqual([
     '1 core',
     '1.5 cores',
@@ -28,8 +28,8 @@ test('whole cores are named, small shares are not nothing', () => {
   expect([shareText(1, 1000), shareText(500, 1000), shareText(1, 0)]).toEqual(['<1%', '50%', ''])
 })
 
-describe('a figure', () => {
-  test('is held against its limit, with the request marked', () => {
+describe('toUsageDisplay', () => {
+  test('compares usage with the limit and marks the request', () => {
     expect(drawnFigure('cpu', { used: 90, requests: 50, limits: 100 })).toEqual({
       text: '90m',
       share: 0.9,
@@ -39,12 +39,12 @@ describe('a figure', () => {
     })
   })
 
-  test('without a limit is held against the request, and is never too much', () => {
+  test('compares usage with the request and never warns if there is no limit', () => {
     const drawn = drawnFigure('memory', { used: 4096, requests: 1024, limits: null })
     expect([drawn.share, drawn.mark, drawn.level]).toEqual([1, null, 'plain'])
   })
 
-  test('that was not measured says so', () => {
+  test('reports missing metrics', () => {
     expect(drawnFigure('cpu', { used: null, requests: null, limits: null })).toMatchObject({
       text: '',
       share: null,
@@ -53,7 +53,7 @@ describe('a figure', () => {
   })
 })
 
-test('a sparkline needs two points, and leaves gaps where nothing was measured', () => {
+test('draws a sparkline from at least two points, with gaps for missing values', () => {
   expect(sparkPath([])).toBe('')
   expect(sparkPath([null, 3, null])).toBe('')
   expect(sparkPath([0, 10, null, 10])).toBe('M0 13L14.7 1M44 1')

@@ -10,7 +10,7 @@ function marked(before: string, after: string): readonly string[] | null {
       )
 }
 
-test('whole words that differ are marked, between what is common', () => {
+test('highlights only the words that differ', () => {
   expect(marked('  image: web:1.24', '  image: web:1.27')).toEqual(['24', '27'])
   expect(marked('replicas: 3', 'replicas: 30')).toEqual(['3', '30'])
   expect(marked('a: 1 b 2', 'a: 3 b 4')).toEqual(['1|2', '3|4'])
@@ -18,7 +18,7 @@ test('whole words that differ are marked, between what is common', () => {
   expect(marked('a: x x', 'a: x x x')).toEqual(['', ' x'])
 })
 
-test('lines with nothing in common have no marks', () => {
+test('highlights nothing if the lines have nothing in common', () => {
   expect(marked('    a', '    b')).toBeNull()
   expect(marked('', 'b')).toBeNull()
 })

@@ -36,16 +36,16 @@ function patched(lines: readonly string[], patch: string): readonly string[] {
 }
 
 test.each([
-  ['fields and items in several places', before, after, '--- a/web.yaml\n+++ b/web.yaml\n'],
-  ['an object out of nothing', {}, after, '--- /dev/null\n+++ b/web.yaml\n'],
-  ['nothing of an object', before, {}, '--- a/web.yaml\n+++ /dev/null\n'],
-])('the patch makes the one YAML of the other: %s', (_name, from, to, head) => {
+  ['multiple hunks', before, after, '--- a/web.yaml\n+++ b/web.yaml\n'],
+  ['created object', {}, after, '--- /dev/null\n+++ b/web.yaml\n'],
+  ['deleted object', before, {}, '--- a/web.yaml\n+++ /dev/null\n'],
+])('creates a patch that applies cleanly: %s', (_name, from, to, head) => {
   const patch = unifiedPatch(diffLines(compare(from, to)), 'web.yaml')
   expect(patch.startsWith(head)).toBe(true)
   expect(patched(linesOf(from), patch)).toEqual(linesOf(to))
 })
 
-test('a merge patch has what differs, lists whole, and null for what goes', () => {
+test('creates a merge patch that replaces lists and sets removed fields to null', () => {
   expect(mergePatch(before, after)).toEqual({
     field4: 'x',
     spec: { replicas: 5, list: ['a', 'c', 'd'], came: 1, gone: null },
@@ -53,6 +53,6 @@ test('a merge patch has what differs, lists whole, and null for what goes', () =
   expect(mergePatch({ a: { b: [1, { c: 2 }] } }, { a: { b: [1, { c: 2 }] } })).toEqual({})
 })
 
-test('where nothing differs there is no patch', () => {
+test('returns an empty patch for equal objects', () => {
   expect(unifiedPatch(diffLines(compare(before, before)), 'web.yaml')).toBe('')
 })

@@ -10,19 +10,19 @@ const logs: DockItem = {
 const forwards: DockItem = { kind: 'forwards' }
 const terminal = (id: string): DockItem => ({ kind: 'terminal', terminal: id })
 
-it('the same thing has one tab, however often it is opened', () => {
+it('reuses the tab when the same item is opened again', () => {
   const items = withItem(withItem(withItem([], logs), forwards), { ...logs, title: 'again' })
   expect(items).toEqual([{ ...logs, title: 'again' }, forwards])
   expect(withItem(items, { ...logs, context: 'd' })).toHaveLength(3)
 })
 
-it('terminals come and go with the list, and nothing else moves', () => {
+it('syncs terminal tabs without reordering the others', () => {
   const items = withTerminals([terminal('a'), logs, terminal('b')], ['b', 'c'])
   expect(items).toEqual([logs, terminal('b'), terminal('c')])
   expect(withTerminals(items, ['b', 'c'])).toBe(items)
 })
 
-it('after a closed tab its right neighbour is in front, or its left, or the one that was', () => {
+it('activates a neighbor only when the active tab closes', () => {
   const items = [logs, forwards, terminal('a')]
   const [first, second, third] = items.map(dockKey) as [string, string, string]
   expect(frontAfter(items, second, second)).toBe(third)

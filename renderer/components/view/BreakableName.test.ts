@@ -8,9 +8,9 @@ it.each([
   ['a--b', 'a-- b'],
   ['HTTPRoute', 'HTTPRoute'],
   ['', ''],
-])('%s breaks as “%s”', (name, parts) => expect(partsOfName(name).join(' ')).toBe(parts))
+])('splits %s into “%s”', (name, parts) => expect(partsOfName(name).join(' ')).toBe(parts))
 
-it('a name without end is kept whole', () => {
+it('limits the number of parts without truncating a very long name', () => {
   const name = 'a.'.repeat(5000)
   expect(partsOfName(name)).toHaveLength(61)
   expect(partsOfName(name).join('')).toBe(name)

@@ -7,7 +7,7 @@ const forbidden = (resource: string, where = 'at the cluster scope'): AppErrorBo
   message: `${resource}.admissionregistration.k8s.io is forbidden: User "viewer" cannot list resource "${resource}" in API group "admissionregistration.k8s.io" ${where}`,
 })
 
-it('says verb, resource and scope of what may not be read once, that of one group in one line', () => {
+it('merges Forbidden errors with the same verb, group and scope', () => {
   const gaps = [
     forbidden('mutatingadmissionpolicies'),
     forbidden('mutatingadmissionpolicybindings'),
@@ -26,7 +26,7 @@ it('says verb, resource and scope of what may not be read once, that of one grou
   ])
 })
 
-it('tells by whole names what a gap is about', () => {
+it('matches whole resource names only', () => {
   const gap = forbidden('mutatingadmissionpolicybindings')
   expect(isGapOf(gap, ['mutatingadmissionpolicybindings'])).toBe(true)
   expect(isGapOf(gap, ['mutatingadmissionpolicies'])).toBe(false)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { changesOf, compareObjects } from '#shared/diff/index.ts'
 import { changeRows } from './changeRows.ts'
 
-it('what others put into a webhook is told with its manager', () => {
+it('attributes each changed webhook field to its manager', () => {
   const entry = (manager: string, fields: object) => ({
     manager,
     fieldsV1: { 'f:webhooks': { 'k:{"name":"a"}': fields } },

@@ -15,9 +15,9 @@ it.each([
   ['https://example.com/x.yaml', []],
   ['file:///%E0%A4%A', []],
   ['', []],
-])('%j names %j', (uris, paths) => expect(droppedPaths(drop(uris), nowhere)).toEqual(paths))
+])('parses %j as %j', (uris, paths) => expect(droppedPaths(drop(uris), nowhere)).toEqual(paths))
 
-test('the desktop host tells where files lie; a browser does not', () => {
+test('returns file paths on the desktop but not in a browser', () => {
   expect(droppedPaths(drop('', ['x.yaml']), file => `/dumps/${file.name}`)).toEqual(['/dumps/x.yaml'])
   expect(droppedPaths(drop('', ['x.yaml']), nowhere)).toEqual([])
 })

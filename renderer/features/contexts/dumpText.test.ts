@@ -23,15 +23,17 @@ it.each([
   [{ ...dump(['a']), status: { phase: 'closed' } as const }, '1 file could not be read completely'],
   [twice(dump(['a', 'b'])), '2 objects appear more than once with different content'],
   [twice(dump(['a'])), '1 object appears more than once with different content'],
-])('problems in one sentence', (snapshot, expected) => expect(problemSentence(snapshot)).toBe(expected))
+])('summarizes problems in one sentence', (snapshot, expected) =>
+  expect(problemSentence(snapshot)).toBe(expected),
+)
 
 it.each([
   [999, '999 bytes'],
   [1500, '1.5 kB'],
   [123_456_789, '123.5 MB'],
-])('%i bytes are %s', (bytes, text) => expect(megabytes(bytes)).toBe(text))
+])('formats %i bytes as %s', (bytes, text) => expect(megabytes(bytes)).toBe(text))
 
-test('problems are found by place and message', () => {
+test('filters problems by location and message', () => {
   const { problems } = dump(['pods.yaml', 'nodes.yaml'])
   expect(matchingProblems(problems, 'PODS yaml').map(placeOf)).toEqual(['pods.yaml:3'])
   expect(matchingProblems(problems, '')).toHaveLength(2)

@@ -22,8 +22,8 @@ const entry = (name: string, more: Partial<ContextEntry> = {}): ContextEntry => 
 })
 const byName = { column: 'Name', descending: false }
 
-describe('contexts as rows', () => {
-  it('keep an open context that left its file, or whose file cannot be read now', () => {
+describe('context rows', () => {
+  it('keeps an open context that is no longer in its kubeconfig', () => {
     const gone = entry('gone')
     const session = (phase: SessionState['phase']): SessionState => ({
       context: gone.id,
@@ -39,17 +39,17 @@ describe('contexts as rows', () => {
     expect(statusOf(gone, session('ready'))?.text).toBe('open · removed from kubeconfig')
   })
 
-  it('are found by all words, in any column', () => {
+  it('matches all filter terms across columns', () => {
     const rows = contextRows([entry('prod-1'), entry('dev-1')], [], 'AWS prod', byName).rows
     expect(rows.map(row => row?.name)).toEqual(['prod-1'])
   })
 
-  it('sort by name as people count', () => {
+  it('sorts names in natural order', () => {
     const { rows } = contextRows([entry('prod-10'), entry('prod-9')], [], '', byName)
     expect(rows.map(row => row?.name)).toEqual(['prod-9', 'prod-10'])
   })
 
-  it('have the sample cluster last, however they are sorted', () => {
+  it('lists the sample cluster last in both sort directions', () => {
     const entries = [entry('a-sample', { origin: 'sample' }), entry('prod'), entry('dev')]
     const names = (descending: boolean) =>
       contextRows(entries, [], '', { column: 'Name', descending }).rows.map(row => row?.name)
@@ -57,14 +57,14 @@ describe('contexts as rows', () => {
     expect(names(true)).toEqual(['prod', 'dev', 'a-sample'])
   })
 
-  it('sort by when they were opened', () => {
+  it('sorts by last opened time', () => {
     const entries = [entry('a'), entry('b', { lastOpened: 5 }), entry('c', { lastOpened: 9 })]
     const { rows } = contextRows(entries, [], '', { column: 'Last opened', descending: true })
     expect(rows.map(row => row?.name)).toEqual(['c', 'b', 'a'])
   })
 })
 
-it('what a row shows as a sign is found by its word', () => {
+it('filters by status label', () => {
   const entries = [
     entry('a', { isProtected: true }),
     entry('b', { isCurrent: true }),
@@ -76,7 +76,7 @@ it('what a row shows as a sign is found by its word', () => {
   expect(found('snapshot')).toEqual(['c'])
 })
 
-it('five hundred contexts of twenty files are filtered by the words of their rows', () => {
+it('filters 500 contexts from 20 files', () => {
   const entries = Array.from({ length: 500 }, (_, index) =>
     entry(`cluster-${index}`, { id: `/file-${index % 20}#cluster-${index}`, source: `/file-${index % 20}` }),
   )
@@ -86,7 +86,7 @@ it('five hundred contexts of twenty files are filtered by the words of their row
   expect(matching).toBe(expected.length)
 })
 
-it('an entry that changed or left is said of an open context', () => {
+it('reports a changed or removed kubeconfig entry for an open context', () => {
   const session: SessionState = { context: '', phase: 'ready', since: 0 }
   const gone = { type: 'gone', entry: entry('x'), since: 1 } as const
   expect(statusOf(entry('x'), { ...session, entryChange: gone })?.text).toBe('open · removed from kubeconfig')
@@ -95,18 +95,18 @@ it('an entry that changed or left is said of an open context', () => {
   ).toBe('open · kubeconfig changed')
 })
 
-it('a broken entry says why before anything else', () => {
+it('prefers the error of an invalid entry over the connection status', () => {
   const problem = { kind: 'badConfig', message: 'the cluster "x" is not in the file' } as const
   const session: SessionState = { context: '', phase: 'ready', since: 0 }
   expect(statusOf(entry('x', { problem }), session)?.text).toBe(problem.message)
   expect(statusOf(entry('x'), { ...session, serverVersion: 'v1.36.3' })?.text).toBe('open · v1.36.3')
 })
 
-it('a plugin is named by its command', () => {
+it('labels an exec plugin with its command', () => {
   expect(signInText(entry('x'))).toBe('exec: aws')
 })
 
-it('a long path keeps its end', () => {
+it('truncates a long path from the start', () => {
   expect(shortPath('/home/someone/very/long/way/down/teams/shop/config')).toBe('…/down/teams/shop/config')
   expect(shortPath('/home/me/config')).toBe('/home/me/config')
 })

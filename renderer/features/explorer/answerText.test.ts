@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { drawn, jsonOf, mostDrawn, tableOf, yamlOf } from './answerText.ts'
 
-it('JSON is read as YAML and indented, and what is no JSON stays as it came', () => {
+it('formats JSON as YAML or indented JSON and handles non-JSON text', () => {
   expect(yamlOf('{"a":{"b":["yes"]}}')).toBe('a:\n  b:\n  - "yes"\n')
   expect(jsonOf('{"a":1}')).toBe('{\n  "a": 1\n}')
   expect(yamlOf('not found')).toBeNull()
   expect(jsonOf('not found')).toBe('not found')
 })
 
-it('a Table has its columns and cells; nothing else is one', () => {
+it('parses a Table response and returns null for other kinds', () => {
   const table = {
     kind: 'Table',
     columnDefinitions: [{ name: 'Name' }, { name: 'Age' }],
@@ -21,7 +21,7 @@ it('a Table has its columns and cells; nothing else is one', () => {
   expect(tableOf('{"kind":"PodList"}')).toBeNull()
 })
 
-it('a long text is cut where nobody reads on', () => {
+it('truncates text above the display limit', () => {
   expect(drawn('a'.repeat(mostDrawn))).toMatchObject({ isCut: false })
   expect(drawn('a'.repeat(mostDrawn + 1))).toMatchObject({ isCut: true })
 })

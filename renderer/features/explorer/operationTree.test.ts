@@ -18,11 +18,11 @@ const roll = operation('PATCH /apis/apps/v1/x', {
 })
 const all = [roll, log, pods, health]
 
-it('groups stand closed, those of the server first, then the core group', () => {
+it('lists collapsed groups with Server first and the core group second', () => {
   expect(operationRows(all, new Set()).map(({ id }) => id)).toEqual(['Server', 'core/v1', 'apps/v1'])
 })
 
-it('an operation is in sight once the branches around it are open', () => {
+it('shows an operation when its ancestors are expanded', () => {
   for (const one of all) {
     const rows = operationRows(all, new Set(branchesOf(one)))
     expect(rows.map(({ id }) => id)).toContain(one.id)
@@ -34,6 +34,6 @@ it.each([
   ['patch deployment', [roll]],
   ['apps/v1', [roll]],
   ['nothing of it', []],
-])('“%s” finds what has every word', (filter, found) => {
+])('matches every term of “%s”', (filter, found) => {
   expect(matchingOperations(all, filter)).toEqual(found)
 })

@@ -5,11 +5,11 @@ it.each([
   ['127.0.0.1', '127.0.0.1:8080'],
   ['::1', '[::1]:8080'],
   ['0.0.0.0', '127.0.0.1:8080'],
-])('on %s a port is reached as %s', (address, expected) => {
+])('maps the listen address %s to %s', (address, expected) => {
   expect(hostOf(address, { local: 8080 })).toBe(expected)
 })
 
-it('a browser opens what looks like a web page, and nothing else', () => {
+it('returns a browser URL only for web ports', () => {
   expect(pageOf('::1', { local: 8443, scheme: 'https' })).toBe('https://[::1]:8443/')
   expect(pageOf('127.0.0.1', { local: 5432, scheme: '' })).toBeNull()
 })
@@ -19,7 +19,7 @@ it.each([
   ['http', 8080, 'http (8080)'],
   ['8080', 8080, '8080'],
   ['http', 0, 'http'],
-])('port %s that leads to %s reads %s', (asked, remote, expected) => {
+])('formats port %s with target %s as %s', (asked, remote, expected) => {
   expect(remoteText({ asked, remote })).toBe(expected)
 })
 
@@ -32,7 +32,7 @@ it.each([
   ['failed', 1, true, false],
   ['stopped', 1, false, false],
 ] as const)(
-  'a forward that is %s since %d: may be stopped %s, is reached %s',
+  'phase %s with startedAt %d: canStop is %s, isListening is %s',
   (phase, startedAt, stops, reached) => {
     expect([mayStop({ phase, startedAt }), isListening({ phase, startedAt })]).toEqual([stops, reached])
   },

@@ -45,34 +45,54 @@ const denied: AppErrorBody = { kind: 'denied', message: 'You may not get pods/lo
 const previous = { ...logs({}).place, options: { ...plainLogOptions, previous: true } }
 
 it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
-  ['nothing is known yet', { facts: null }, 'Loading logs', /Deployment web/],
-  ['no pod has joined', {}, 'No containers yet', /when a Pod starts/],
-  ['a dump has no such pod', { isDump: true }, 'No containers yet', /snapshot has no Pods/],
+  ['the logs are loading', { facts: null }, 'Loading logs', /Deployment web/],
+  ['no Pod matches', {}, 'No containers yet', /when a Pod starts/],
+  ['the snapshot has no matching Pod', { isDump: true }, 'No containers yet', /snapshot has no Pods/],
   [
-    'a dump holds no logs',
+    'the snapshot contains no logs',
     { error: { kind: 'gone', reason: 'NotInDump', message: 'It holds none.' } },
     'No logs in this snapshot',
     /none/,
   ],
-  ['it is denied', { facts: { ...facts, problems: [denied] } }, 'No permission to read logs', /pods\/log/],
   [
-    'each container is denied',
+    'access is forbidden',
+    { facts: { ...facts, problems: [denied] } },
+    'No permission to read logs',
+    /pods\/log/,
+  ],
+  [
+    'access to every container is forbidden',
     { facts: { ...facts, sources: [source('failed', denied)] } },
     'No permission to read logs',
     /shop/,
   ],
   [
-    'what is followed is gone',
+    'the target was deleted',
     { error: { kind: 'gone', message: 'Gone.' } },
     'Not found: Deployment web',
     /Gone/,
   ],
-  ['nothing has begun', { facts: { ...facts, sources: [source('waiting')] } }, 'Waiting to start', /not|No/],
-  ['the connection is lost', { facts: { ...facts, sources: [source('retrying')] } }, 'Connection lost', /./],
-  ['nothing was written', { facts: { ...facts, sources: [source('ended')] } }, 'No logs', /exited/],
-  ['nothing was written yet', { facts: { ...facts, sources: [source('live')] } }, 'No logs yet', /appear/],
   [
-    'there was no run before',
+    'no container has started',
+    { facts: { ...facts, sources: [source('waiting')] } },
+    'Waiting to start',
+    /not|No/,
+  ],
+  ['the connection is lost', { facts: { ...facts, sources: [source('retrying')] } }, 'Connection lost', /./],
+  [
+    'the containers exited without output',
+    { facts: { ...facts, sources: [source('ended')] } },
+    'No logs',
+    /exited/,
+  ],
+  [
+    'running containers have no output yet',
+    { facts: { ...facts, sources: [source('live')] } },
+    'No logs yet',
+    /appear/,
+  ],
+  [
+    'there is no previous container',
     {
       place: previous,
       facts: { ...facts, sources: [source('failed', { kind: 'gone', message: 'It was not restarted.' })] },
@@ -80,8 +100,8 @@ it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
     'No previous logs',
     /restarted/,
   ],
-  ['the filter lets nothing through', { facts: { ...facts, held: 1234 } }, 'No matching lines', / 1,234 /],
-])('where %s', (_case, change, title, detail) => {
+  ['no line matches the filter', { facts: { ...facts, held: 1234 } }, 'No matching lines', / 1,234 /],
+])('explains the empty state when %s', (_case, change, title, detail) => {
   const state = emptyState(logs(change))
   expect(state.title).toBe(title)
   expect(state.detail).toMatch(detail)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
 
-test('line ends outside of the edited part stay, whatever their kind', () => {
+test('preserves line endings outside the edited range', () => {
   const before = 'a\r\nb\nc\rd\r\n'
   expect(keepLineEnds(before, plainLineEnds(before))).toBe(before)
   expect(keepLineEnds(before, 'a\nb2\nc\nd\n')).toBe('a\r\nb2\nc\rd\r\n')
@@ -9,7 +9,7 @@ test('line ends outside of the edited part stay, whatever their kind', () => {
   expect(keepLineEnds(before, '')).toBe('')
 })
 
-test('a new line has the line end that is there most', () => {
+test('uses the most common line ending for new lines', () => {
   expect(keepLineEnds('a\r\nb\r\n', 'a\nx\nb\n')).toBe('a\r\nx\r\nb\r\n')
   expect(keepLineEnds('', 'a\nb')).toBe('a\nb')
 })

@@ -19,11 +19,11 @@ test.each([
   [3, 'bad'],
   [20, 'warning'],
   [60, 'good'],
-] as const)('a certificate that ends in %i days is %s', (days, meaning) => {
+] as const)('rates a certificate that expires in %i days as %s', (days, meaning) => {
   expect(meaningOf(certificate(days), 0)).toBe(meaning)
 })
 
-test('one that is not valid yet is bad', () => {
+test('rates a certificate that is not yet valid as bad', () => {
   expect(meaningOf(certificate(60, { notBefore: day }), 0)).toBe('bad')
 })
 
@@ -38,7 +38,7 @@ const webhooks = {
   })),
 } as unknown as WebhookInventory
 
-test('a bundle that several webhooks of one object share stands once', () => {
+test('lists a CA bundle shared by several webhooks once', () => {
   expect(authorityCertificates(webhooks)).toMatchObject([{ place: 'authority', name: 'conf', notAfter: 5 }])
   expect(authorityCertificates(null)).toEqual([])
 })

@@ -23,7 +23,7 @@ const kind = (
   ...more,
 })
 
-describe('kinds in the navigation', () => {
+describe('kind grouping', () => {
   const groups = groupKinds([
     kind('example.com', 'v1', 'widgets', 'Widget'),
     kind('apps', 'v1', 'deployments', 'Deployment'),
@@ -32,7 +32,7 @@ describe('kinds in the navigation', () => {
     kind('storage.k8s.io', 'v9', 'novelties', 'Novelty'),
   ])
 
-  it('stand in their groups, custom ones under their API group', () => {
+  it('groups built-in kinds by category and custom kinds by API group', () => {
     expect(groups.map(({ title, kinds }) => [title, kinds.map(({ resource }) => resource)])).toEqual([
       ['Workloads', ['pods', 'deployments']],
       ['More', ['novelties']],
@@ -40,7 +40,7 @@ describe('kinds in the navigation', () => {
     ])
   })
 
-  it('appear once, in the preferred version', () => {
+  it('lists each kind once, in its preferred version', () => {
     const kinds = preferredKinds([
       kind('autoscaling', 'v1', 'horizontalpodautoscalers', 'HPA', { preferred: false }),
       kind('autoscaling', 'v2', 'horizontalpodautoscalers', 'HPA'),
@@ -49,7 +49,7 @@ describe('kinds in the navigation', () => {
   })
 })
 
-it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('a kind is found by %s', text => {
+it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('finds a kind by %s', text => {
   expect(kindMatches(kind('apps', 'v1', 'deployments', 'Deployment', { shortNames: ['deploy'] }), text)).toBe(
     true,
   )

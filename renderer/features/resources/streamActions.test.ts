@@ -20,17 +20,17 @@ it.each([
   ['', 'nodes', ['debug']],
   ['', 'configmaps', []],
   ['example.org', 'pods', []],
-])('of %s %s', (group, resource, expected) => {
+])('offers the expected actions for %s %s', (group, resource, expected) => {
   expect(ids(group, resource)).toEqual(expected)
   expect(hasLogs({ group, version: 'v1', resource })).toBe((expected as string[]).includes('logs'))
 })
 
-it('data that nothing runs in offers its logs alone', () => {
+it('offers only logs for snapshots and the sample cluster', () => {
   for (const origin of ['sample', 'snapshot'] as const)
     expect(ids('', 'pods', { ...entry, origin })).toEqual(['logs'])
 })
 
-it('in a protected context everything stays in sight and says why it is refused', () => {
+it('keeps actions visible in a read-only context and explains why they are disabled', () => {
   const guarded = { ...entry, isProtected: true }
   const actions = streamActions('c', ref('', 'pods'), guarded)
   expect(offeredActions(actions, guarded)).toHaveLength(6)

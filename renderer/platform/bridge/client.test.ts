@@ -61,7 +61,7 @@ const listener = () => {
 }
 
 describe('calls', () => {
-  it('wait for the connection and resolve with the answer', async () => {
+  it('waits for the connection and resolves with the result', async () => {
     const engine = setUp()
     const call = engine.client.call('contexts.open', { context: 'c' })
     expect(engine.requests).toEqual([])
@@ -71,7 +71,7 @@ describe('calls', () => {
     expect(engine.client.open).toBe(0)
   })
 
-  it('reject with the error of main', async () => {
+  it('rejects with the error from the main process', async () => {
     const engine = setUp()
     engine.ready()
     const call = engine.client.call('contexts.open', { context: 'c' })
@@ -79,7 +79,7 @@ describe('calls', () => {
     await expect(call).rejects.toMatchObject({ body: { kind: 'denied' } })
   })
 
-  it('tell main when the caller gives up', async () => {
+  it('sends a cancel message when the caller aborts', async () => {
     const engine = setUp()
     engine.ready()
     const controller = new AbortController()
@@ -89,7 +89,7 @@ describe('calls', () => {
     expect(engine.types()).toEqual(['call', 'cancel'])
   })
 
-  it('fail when the connection is lost under way', async () => {
+  it('fails an in-flight call when the connection is lost', async () => {
     const engine = setUp()
     engine.ready()
     const call = engine.client.call('contexts.open', { context: 'c' })
@@ -98,7 +98,7 @@ describe('calls', () => {
     expect(engine.client.connection.get()).toEqual({ status: 'lost', since: 5000 })
   })
 
-  it('fail at once when the engine refuses the page', async () => {
+  it('fails immediately if the connection was rejected', async () => {
     const engine = setUp()
     engine.events().refused()
     await expect(engine.client.call('contexts.open', { context: 'c' })).rejects.toMatchObject({
@@ -108,7 +108,7 @@ describe('calls', () => {
 })
 
 describe('streams', () => {
-  it('apply a value before the paint and acknowledge it after', () => {
+  it('applies a value before paint and acknowledges it afterward', () => {
     const engine = setUp()
     engine.ready()
     const heard = listener()
@@ -123,7 +123,7 @@ describe('streams', () => {
     expect(engine.requests).toEqual([{ type: 'ack', id, revision: 1 }])
   })
 
-  it('mark what was made before the latest update', () => {
+  it('marks values that predate the latest update as outdated', () => {
     const engine = setUp()
     engine.ready()
     const heard = listener()
@@ -136,7 +136,7 @@ describe('streams', () => {
     expect(heard.seen).toEqual([['old', 'a'], 'b'])
   })
 
-  it('open anew after a lost connection, with what updates had changed', () => {
+  it('reopens with the updated params after a reconnect', () => {
     const engine = setUp()
     engine.ready()
     const heard = listener()
@@ -159,7 +159,7 @@ describe('streams', () => {
     expect(heard.seen).toEqual(['reopened'])
   })
 
-  it('reopen with the params that an update names, if they differ from its fields', () => {
+  it('reopens with changedParams if an update provides them', () => {
     const engine = setUp()
     engine.ready()
     const options = {
@@ -182,7 +182,7 @@ describe('streams', () => {
     ])
   })
 
-  it('hold acknowledgements back in the background and give them on return', () => {
+  it('delays acknowledgments in the background and flushes them in the foreground', () => {
     const engine = setUp()
     engine.ready()
     const stream = engine.client.openStream('settings.get', {}, listener())
@@ -198,7 +198,7 @@ describe('streams', () => {
     expect(engine.timers.size).toBe(0)
   })
 
-  it('end after what arrived before', () => {
+  it('delivers queued values before ending', () => {
     const engine = setUp()
     engine.ready()
     const heard = listener()
@@ -210,7 +210,7 @@ describe('streams', () => {
     expect(engine.client.open).toBe(0)
   })
 
-  it('leave nothing behind when closed', () => {
+  it('releases a stream when it is closed', () => {
     const engine = setUp()
     engine.ready()
     engine.client.openStream('settings.get', {}, listener()).close()

@@ -48,8 +48,8 @@ function setUp(token: string | null, kept: string | null) {
   return { transport, sockets, told, waits, next: () => timers.shift()?.(), key: () => key }
 }
 
-describe('a page of the serve host', () => {
-  it('shows its token once and keeps the session key', () => {
+describe('socketTransport', () => {
+  it('sends the token once and reconnects with the session key', () => {
     const page = setUp('t0k', null)
     page.sockets[0]!.onopen?.()
     expect(page.sockets[0]!.sent).toEqual(['{"token":"t0k"}'])
@@ -62,13 +62,13 @@ describe('a page of the serve host', () => {
     expect(page.sockets[1]!.sent).toEqual(['{"session":"key"}'])
   })
 
-  it('sends nothing before it is admitted', () => {
+  it('sends nothing before it is authenticated', () => {
     const page = setUp('t', null)
     page.transport.send('early')
     expect(page.sockets[0]!.sent).toEqual([])
   })
 
-  it('waits longer after each failure and starts over after a success', () => {
+  it('increases the delay after each failure and resets it after a success', () => {
     const page = setUp(null, 'key')
     for (const _ of [1, 2, 3]) {
       page.sockets.at(-1)?.onclose?.({ code: 1006 })
@@ -81,21 +81,21 @@ describe('a page of the serve host', () => {
     expect(page.waits.at(-1)).toBe(250)
   })
 
-  it('gives up when it is not admitted', () => {
+  it('does not retry after an authentication failure', () => {
     const page = setUp('used', null)
     page.sockets[0]!.onclose?.({ code: 4401 })
     expect(page.told).toEqual(['refused'])
     expect(page.waits).toEqual([])
   })
 
-  it('falls back from a used link to the key it already holds', () => {
+  it('falls back to the stored session key if the token was already used', () => {
     const page = setUp('used', 'key')
     page.sockets[0]!.onclose?.({ code: 4401 })
     page.sockets[1]!.onopen?.()
     expect(page.sockets[1]!.sent).toEqual(['{"session":"key"}'])
   })
 
-  it('without token and key is refused without a request', () => {
+  it('does not connect without a token or session key', () => {
     const page = setUp(null, null)
     expect(page.told).toEqual(['refused'])
     expect(page.sockets).toEqual([])

@@ -16,25 +16,25 @@ it.each([
     { placeholder: 'a\u200Bb', textValue: reversed },
     { placeholder: 'a⟨U+200B⟩b', textValue: marked },
   ],
-])('of %j what is shown is marked', (props, expected) => {
+])('marks invisible characters in %j', (props, expected) => {
   expect(visibleProps(props)).toEqual(expected)
 })
 
-it('what is typed, what is an address, and what is not text stay as they are', () => {
+it('leaves input values, URLs and non-text props unchanged', () => {
   const children = { an: 'element' }
   const props = { value: reversed, href: reversed, id: reversed, children, key: 1 }
   expect(visibleProps(props)).toBe(props)
   expect(visibleProps(null)).toBe(null)
 })
 
-it('properties and children without hidden characters come back themselves, joiners included', () => {
+it('returns the same props if there are no invisible characters, allowing joiners', () => {
   const props = { title: 'plain', children: ['a', ['b'], '👩‍💻 क्‍ष'] }
   expect(visibleProps(props)).toBe(props)
 })
 
 const Component = ({ children }: { readonly children?: unknown }) => children as never
 
-it('a text too long to lay out ends with how much is left out', () => {
+it('truncates long text and reports the omitted length', () => {
   const { children, title } = visibleProps({ children: 'a'.repeat(1_000_000), title: 'b'.repeat(3000) }) as {
     readonly children: string
     readonly title: string
@@ -44,7 +44,7 @@ it('a text too long to lay out ends with how much is left out', () => {
   expect(title).toMatch(/b⟨1,000 more characters⟩$/)
 })
 
-it('our JSX makes elements of marked texts, components included, and marks nothing twice', () => {
+it('sanitizes elements and components in the JSX runtime without marking twice', () => {
   expect(jsx('p', { children: reversed }).props).toEqual({ children: marked })
   expect(jsxs(Component, { children: [reversed, marked] }).props).toEqual({ children: [marked, marked] })
 })

@@ -7,7 +7,7 @@ vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
 const plain = { code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
 const all = shortcutGroups.flatMap(group => group.shortcuts)
 
-describe('the chord of a key', () => {
+describe('chordOf', () => {
   it.each([
     [{ key: 'j' }, 'j'],
     [{ key: 'G', shiftKey: true }, 'G'],
@@ -19,10 +19,10 @@ describe('the chord of a key', () => {
     [{ key: ' ' }, 'Space'],
     [{ key: 'ArrowDown', shiftKey: true }, 'Shift ↓'],
     [{ key: 'Control', ctrlKey: true }, null],
-  ])('%j is %s', (event, expected) => expect(chordOf({ ...plain, ...event })).toBe(expected))
+  ])('converts %j to %s', (event, expected) => expect(chordOf({ ...plain, ...event })).toBe(expected))
 })
 
-test('no key means two things, so that any of them can be moved', () => {
+test('has no duplicate default keys', () => {
   const keys = all.flatMap(({ keys: own }) => own)
   expect(keys.length).toBe(new Set(keys).size)
 })
@@ -48,20 +48,20 @@ test('a rebound action responds to its new keys only', () => {
   expect(actionOf({ key: ':' }, chosen)).toBe('palette')
 })
 
-test('an action can take the key of another', () => {
+test("an action can be rebound to another action's key", () => {
   const chosen = { tree: ['y'], yaml: [] }
   expect(actionOf({ key: 'y' }, chosen)).toBe('tree')
   expect(actionOf({ key: 't' }, chosen)).toBeNull()
 })
 
-test('hints show the keys of now', () => {
+test('hints show the overridden keys', () => {
   expect([...shownKeysOf({ yaml: ['v'], tree: [] })]).toEqual([
     ['y', 'v'],
     ['t', ''],
   ])
 })
 
-test('a key that is taken names who has it; ranges count', () => {
+test('finds conflicting shortcuts, including ranges', () => {
   expect(holderOf('t', 'yaml', {})?.id).toBe('tree')
   expect(holderOf('t', 'yaml', { tree: ['x'] })).toBeNull()
   expect(holderOf('Mod 3', 'yaml', {})?.what).toBe('Switch to an open context')
@@ -70,11 +70,11 @@ test('a key that is taken names who has it; ranges count', () => {
   expect(holderOf('y', 'yaml', {})).toBeNull()
 })
 
-test('what browsers keep is refused', () => {
+test('recognizes chords that browsers reserve', () => {
   expect(['Mod T', 'Mod W', 'F5', 'Tab'].every(isReserved)).toBe(true)
   expect(['Mod K', 't', 'Alt W'].some(isReserved)).toBe(false)
 })
 
-test('names from the prototype are no choice of keys', () => {
+test('ignores Object.prototype properties in the overrides', () => {
   expect(keysOf({ id: 'constructor', keys: ['a'], what: '' }, {})).toEqual(['a'])
 })

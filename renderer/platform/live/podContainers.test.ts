@@ -26,11 +26,11 @@ const pod: KubeObject = {
 
 const names = (object: KubeObject) => containersOf(object).map(({ name }) => name)
 
-it('the first container is the default, then come those that run', () => {
+it('lists the first container, then the running ones', () => {
   expect(names(pod)).toEqual(['proxy', 'web', 'debugger', 'migrate'])
 })
 
-it('the annotation of kubectl names the default; a wrong one does not', () => {
+it('honors the default-container annotation only if it names a regular container', () => {
   const annotated = (value: string): KubeObject => ({
     ...pod,
     metadata: { ...pod.metadata, annotations: { 'kubectl.kubernetes.io/default-container': value } },
@@ -39,7 +39,7 @@ it('the annotation of kubectl names the default; a wrong one does not', () => {
   expect(names(annotated('migrate'))[0]).toBe('proxy')
 })
 
-it('what attaching and copying need is told, and any field may be missing or of another type', () => {
+it('reads tty, stdin and workingDir, and tolerates malformed fields', () => {
   expect(containersOf(pod).find(({ name }) => name === 'web')).toMatchObject({
     ...{ isTty: true, hasInput: true, folder: '/srv' },
   })

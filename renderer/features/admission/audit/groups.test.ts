@@ -29,7 +29,7 @@ it.each([
   [{ state: 'running', done: 4500, wanted: 10_231 }, '4,500 of 10,231 objects · 9 policies · 3.2 s'],
   [{ state: 'done', done: 1, wanted: 1, took: 12, policies: 1 }, '1 object · 1 policy · 12 ms'],
   [{ state: 'running', done: 7, wanted: 0 }, '7 objects · 9 policies · 3.2 s'],
-] as const)('a run at %j is %s', (part, text) => {
+] as const)('formats the progress %j as %s', (part, text) => {
   const view = { policies: 9, took: 3210, ...part } as unknown as AuditView
   expect(progressText(view)).toBe(text)
 })
@@ -40,4 +40,4 @@ it.each([
   ['running', true],
   ['done', false],
   ['cancelled', false],
-] as const)('a run that is %s goes on: %s', (state, goesOn) => expect(isUnderWay(state)).toBe(goesOn))
+] as const)('treats state %s as running: %s', (state, goesOn) => expect(isUnderWay(state)).toBe(goesOn))

@@ -48,55 +48,60 @@ function member(
 const cellsOf = (...members: readonly FleetMember[]) =>
   fleetMatrix(members)[0]?.cells.map(({ state, differences }) => [state, ...differences])
 
-describe('a policy in two contexts', () => {
+describe('compareClusters', () => {
   const bound = (actions: readonly string[]) => [binding('p', actions)]
   it.each<[string, FleetMember, FleetMember, readonly (readonly string[])[]]>([
     [
-      'is the same but for what the server sets and what is a default',
+      'ignores server-set fields and explicit defaults',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p', failurePolicy: 'Fail' })], bound(['Deny'])),
       [['reference'], ['same']],
     ],
     [
-      'fails open in one',
+      'reports a different failurePolicy',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], bound(['Deny'])),
       [['reference'], ['different', 'Ignore (reference: Fail)']],
     ],
     [
-      'denies in one and warns in the other',
+      'reports different validation actions',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p' })], bound(['Warn'])),
       [['reference'], ['different', 'Warn (reference: Deny)']],
     ],
     [
-      'is not bound in one',
+      'reports an unbound policy',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p' })]),
       [['reference'], ['different', 'not bound', 'none (reference: Deny)']],
     ],
     [
-      'has another expression and version',
+      'reports a different expression and version',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p', expression: 'false', apiVersion: 'v1beta1' })], bound(['Deny'])),
       [['reference'], ['different', 'v1beta1 (reference: v1)', 'different expressions']],
     ],
-    ['is absent in one', member('a', [policy({ name: 'p' })]), member('b', []), [['reference'], ['absent']]],
     [
-      'may not be read in one, which does not make it absent',
+      'reports a missing policy',
+      member('a', [policy({ name: 'p' })]),
+      member('b', []),
+      [['reference'], ['absent']],
+    ],
+    [
+      'does not report an unreadable policy as missing',
       member('a', [policy({ name: 'p' })]),
       member('b', null),
       [['reference'], ['unreadable']],
     ],
     [
-      'is only in the second, which is then what others are compared with',
+      'uses the first context that has the policy as the reference',
       member('a', []),
       member('b', [policy({ name: 'p' })]),
       [['absent'], ['reference']],
     ],
   ])('%s', (_, one, other, cells) => expect(cellsOf(one, other)).toEqual(cells))
 
-  it('whose bindings may not be read is not told to be unbound', () => {
+  it('does not report a policy as unbound if its bindings cannot be listed', () => {
     const [, cell] =
       cellsOf(
         member('a', [policy({ name: 'p' })], bound(['Deny'])),
@@ -107,7 +112,7 @@ describe('a policy in two contexts', () => {
   })
 })
 
-it('rows are filtered by name and by whether they are uneven', () => {
+it('filters rows by name and by whether they differ', () => {
   const rows = fleetMatrix([
     member('a', [policy({ name: 'even' }), policy({ name: 'uneven' })]),
     member('b', [policy({ name: 'even' })]),
@@ -119,7 +124,7 @@ it('rows are filtered by name and by whether they are uneven', () => {
   expect(names('UN', false)).toEqual(['uneven'])
 })
 
-it('hostile names make rows of their own', () => {
+it('handles policies named after Object.prototype properties', () => {
   const rows = fleetMatrix([member('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })])])
   expect(rows).toHaveLength(2)
 })

@@ -18,21 +18,21 @@ const member = (states: readonly Partial<SourceNote>[]): FleetMember => {
 }
 const denied = { state: 'unreadable', error: { kind: 'denied', message: 'no' } } as const
 
-describe('the column of a context', () => {
-  it('is being read until the last of its kinds is', () => {
+describe('cluster source status', () => {
+  it('is loading until every policy and webhook kind has loaded', () => {
     expect(isReading(member([{}, {}, { state: 'loading' }]))).toBe(true)
     expect(isReading({ ...member([]), webhooks: null })).toBe(true)
     expect(isReading(member([{}, {}, {}, { state: 'loading' }]))).toBe(false)
   })
 
-  it('names the kinds that may not be read', () => {
+  it('names the kinds that could not be listed', () => {
     expect(lackInWords(member([{}, denied, denied]))).toBe(
       'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )
     expect(lackInWords(member([{}, {}, {}, denied]))).toBeNull()
   })
 
-  it('is as old as the oldest of its kinds', () => {
+  it('reports the earliest time that a kind became stale', () => {
     expect(staleSince(member([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}]))).toBe(5)
     expect(staleSince(member([{}]))).toBeNull()
   })

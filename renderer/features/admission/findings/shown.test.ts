@@ -66,9 +66,9 @@ describe('findings', () => {
     [{ text: 'images nothing' }, []],
     [{ engine: 'kyverno' }, ['a']],
     [{ engine: 'gone' }, []],
-  ])('that fit %j are %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
+  ])('filters by %j to %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
 
-  it('are folded by title and severity, and counted one by one', () => {
+  it('groups by title and severity but counts each finding', () => {
     const alike = view.findings.map(each => ({ ...each, id: 'service-missing' as const, title: 'Same' }))
     expect(foldFindings(alike).map(({ severity, members }) => [severity, members.length])).toEqual([
       ['high', 2],
@@ -77,20 +77,20 @@ describe('findings', () => {
     expect(countsOf(view.findings)).toEqual({ high: 2, medium: 0, low: 1, info: 0 })
   })
 
-  it('say how far their making is', () => {
+  it('formats the check progress', () => {
     expect(progressInWords(view)).toBe('')
     expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
     expect(progressInWords({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
   })
 
-  it('say what was looked at beyond the configuration, and what was not', () => {
+  it('lists the additional checks and reports unavailable metrics', () => {
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
     const text = lookedAtInWords({ ...view, measures: denied, readsSecrets: true })
     expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
   })
 })
 
-it('kinds that may not be listed are named in one line, others with their reason', () => {
+it('lists forbidden kinds on one line and other errors separately', () => {
   const source = (kind: string, error: 'denied' | 'serverFault') =>
     ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
   const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]

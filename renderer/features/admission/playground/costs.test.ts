@@ -9,15 +9,15 @@ it.each([
   ['spec.variables[0].expression', 'Variable 1'],
   ['spec.mutations[1].jsonPatch.expression', 'Mutation 2'],
   ['spec.other[1].x', 'spec.other[1].x'],
-])('%s is called %s', (field, title) => expect(fieldTitle(field)).toBe(title))
+])('formats %s as %s', (field, title) => expect(fieldTitle(field)).toBe(title))
 
-it('the limit is that of the evaluation', () => expect(mostCost).toBe(perExpressionLimit))
+it('uses the same cost limit as the evaluator', () => expect(mostCost).toBe(perExpressionLimit))
 
 it.each([
   [0, 0],
   [5, 1],
   [500_000, 50],
   [9_000_000, 100],
-])('a cost of %i takes %i %% of the bar', (cost, share) => expect(costShare(cost)).toBe(share))
+])('converts a cost of %i to %i%%', (cost, share) => expect(costShare(cost)).toBe(share))
 
-it('a cost is told with the limit', () => expect(costText(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))
+it('formats a cost with its limit', () => expect(costText(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))

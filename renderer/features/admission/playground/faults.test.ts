@@ -4,30 +4,30 @@ import { failureInWords } from './faults.ts'
 
 const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
 
-describe('what does not compile', () => {
+describe('compile errors', () => {
   it.each([
     ['foo(', eof, "Unexpected end of expression: missing ')'."],
     ["[1, '(', ", eof, "Unexpected end of expression: missing ']'."],
     ['a +', eof, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
-  ])('%j says in few words what is missing', (source, message, words) => {
+  ])('describes the syntax error in %j', (source, message, words) => {
     expect(describeIssue(message, source)).toBe(words)
   })
 })
 
-describe('what fails', () => {
+describe('evaluation errors', () => {
   const schema = { root: 'a', schemas: { a: { properties: { replicas: {}, selector: {} } }, b: null } }
   const nothing = { source: 'x', parts: [] }
 
   it.each([
     ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
     ['template', 'no such key: template'],
-  ])('names the field that is meant by %s, where one is near', (key, words) => {
+  ])('suggests a similar field for %s if one exists', (key, words) => {
     expect(failureInWords(`no such key: ${key}`, nothing, schema)).toBe(words)
     expect(failureInWords(`no such key: ${key}`, nothing, null)).toBe(`no such key: ${key}`)
   })
 
-  it('names the types of the operands that do not go together', () => {
+  it('reports the operand types when no overload matches', () => {
     const source = 'object.metadata.name + 1 == 2'
     const message = 'no such overload'
     const parts = [

@@ -27,7 +27,7 @@ const expression: EvaluatedExpression = {
 }
 const place = wholePlace(source)
 
-it('an error is no value: it stands at no end of a line, and the part at the cursor says what it is', () => {
+it('omits line hints for errors and flags the failing subexpression', () => {
   const failing: EvaluatedExpression = {
     ...expression,
     source: 'object.spec.x > 1',
@@ -42,8 +42,8 @@ it('an error is no value: it stands at no end of a line, and the part at the cur
   expect(valueParts(failing, own).map(({ isError }) => isError)).toEqual([true, false])
 })
 
-describe('values of an expression', () => {
-  it('stand at the ends of lines, of the longest paths alone, and are kept short', () => {
+describe('value hints', () => {
+  it('shows the truncated value of the longest path at the end of each line', () => {
     const lines = [...lineTexts(source, hintsOf(expression, place))]
     expect(lines[0]).toEqual([source.indexOf('\n'), 'object.spec.replicas = 3'])
     expect(lines[1]?.[0]).toBe(source.length)
@@ -54,29 +54,29 @@ describe('values of an expression', () => {
     ['replicas', '3'],
     ['< 5', 'true'],
     ['&&', 'true'],
-  ])('at %j is that of the smallest part around: %s', (words, value) => {
+  ])('resolves %j to the value of the smallest enclosing subexpression: %s', (words, value) => {
     expect(partAround(valueParts(expression, place), source.indexOf(words) + 1)?.value).toBe(value)
   })
 
-  it('of a text that has changed since are not shown', () => {
+  it('shows no values after the text has changed', () => {
     const other = wholePlace(`${source} `)
     expect(hintsOf(expression, other)).toEqual([])
     expect(valueParts(expression, other)).toEqual([])
   })
 })
 
-describe('what is wrong', () => {
+describe('issue marks', () => {
   const wrong = (offset: number) =>
     issueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, place)
 
-  it('is marked from its place to the end of the word', () => {
+  it("marks from the issue's offset to the end of the token", () => {
     for (const word of ['.replicas', '&&', '!=', '<']) {
       const [mark] = wrong(source.indexOf(word))
       expect(source.slice(mark?.start, mark?.end)).toBe(word)
     }
   })
 
-  it('at the end of the text still has a mark, and without a place has none', () => {
+  it('marks an issue at the end of the text and skips one without an offset', () => {
     expect(wrong(source.length)[0]?.start).toBe(source.length - 1)
     expect(wrong(-1)).toEqual([])
   })

@@ -15,4 +15,4 @@ it.each([
   ['apiVersion: v1\nkind: Limit\nspec:\n  paramKind:\n  validations:\n    - kind: x\n', null],
   ['spec: {}', null],
   ['', null],
-])('%j names %j', (text, expected) => expect(paramKindOf(text)).toEqual(expected))
+])('parses %j as %j', (text, expected) => expect(paramKindOf(text)).toEqual(expected))

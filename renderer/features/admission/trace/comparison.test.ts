@@ -17,22 +17,22 @@ const seen = (part: Partial<TraceStep>) => step({ certainty: 'observed', ...part
 const status = (code: number) => ({ code, reason: '', message: '' })
 
 it.each<[string, TraceStep, TraceStep, boolean]>([
-  ['the same is no difference', step({}), seen({}), false],
-  ['another outcome is', step({}), seen({ outcome: 'denied' }), true],
+  ['the same outcome matches', step({}), seen({}), false],
+  ['a different outcome differs', step({}), seen({ outcome: 'denied' }), true],
   [
-    'another status is',
+    'a different status code differs',
     step({ outcome: 'denied', status: status(422) }),
     seen({ outcome: 'denied', status: status(403) }),
     true,
   ],
   [
-    'what was not known cannot be wrong',
+    'an unknown prediction never differs',
     step({ outcome: 'called', certainty: 'unknown' }),
     seen({ outcome: 'denied' }),
     false,
   ],
-  ['what was predicted again is no observation', step({}), step({ outcome: 'denied' }), false],
-  ['what nobody predicted is a difference', step({}), seen({ binding: 'c', outcome: 'denied' }), true],
+  ['an unobserved step never differs', step({}), step({ outcome: 'denied' }), false],
+  ['an unpredicted step differs', step({}), seen({ binding: 'c', outcome: 'denied' }), true],
 ])('compares with the prediction: %s', (_, predicted, shown, differs) => {
   expect(comparedSteps([shown], [predicted])[0]?.differs).toBe(differs)
 })
@@ -57,12 +57,12 @@ const way = (part: Partial<Trace>): Trace => ({
 })
 
 it.each<[string, Partial<Trace>, boolean]>([
-  ['computed again to the same', {}, false],
-  ['a sentence in other words', { steps: [step({ reason: 'in 3 s' })] }, false],
-  ['another verdict', { verdict: 'denied' }, true],
-  ['a step more', { steps: [step({}), step({ name: 'q' })] }, true],
-  ['another outcome', { steps: [step({ outcome: 'denied' })] }, true],
-  ['another warning', { warnings: ['w'] }, true],
+  ['identical trace', {}, false],
+  ['only the reason text differs', { steps: [step({ reason: 'in 3 s' })] }, false],
+  ['different verdict', { verdict: 'denied' }, true],
+  ['additional step', { steps: [step({}), step({ name: 'q' })] }, true],
+  ['different outcome', { steps: [step({ outcome: 'denied' })] }, true],
+  ['additional warning', { warnings: ['w'] }, true],
 ])('detects a changed trace: %s', (_what, part, isOther) => {
   expect(hasTraceChanged(way({}), way(part))).toBe(isOther)
   expect(hasTraceChanged(null, way(part))).toBe(false)

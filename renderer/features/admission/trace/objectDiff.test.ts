@@ -76,7 +76,7 @@ describe('the diff of a traced object', () => {
   })
 })
 
-it('steps that change nothing are left out', () => {
+it('omits steps that change nothing', () => {
   const step = {
     phase: 'mutatingPolicy',
     kind: '',

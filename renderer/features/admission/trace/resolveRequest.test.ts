@@ -25,15 +25,15 @@ const ask = (part: Partial<AdmissionQuestion>) => resolveRequest({ ...plainQuest
 const text = (yaml: string) => ({ type: 'text' as const, text: yaml })
 
 it.each<[string, Partial<AdmissionQuestion>, object]>([
+  ['defaults to the context namespace', { resource: pods }, { resource: pods, namespace: 'shop' }],
+  ['uses the specified namespace', { resource: pods, namespace: 'till' }, { namespace: 'till' }],
   [
-    'the namespace of the context where none is named',
-    { resource: pods },
-    { resource: pods, namespace: 'shop' },
+    'omits the namespace for a cluster-scoped kind',
+    { resource: nodes, namespace: 'till' },
+    { namespace: '' },
   ],
-  ['the one that is named', { resource: pods, namespace: 'till' }, { namespace: 'till' }],
-  ['no namespace for a kind of the cluster', { resource: nodes, namespace: 'till' }, { namespace: '' }],
   [
-    'what the YAML says before what is chosen',
+    'prefers the manifest over the selection',
     {
       resource: nodes,
       namespace: 'till',
@@ -43,21 +43,17 @@ it.each<[string, Partial<AdmissionQuestion>, object]>([
     { resource: pods, namespace: 'mine', name: '' },
   ],
   [
-    'what is chosen where the YAML says nothing yet',
+    'uses the selection if the manifest is incomplete',
     { resource: pods, namespace: 'till', object: text('spec:\n') },
     { resource: pods, namespace: 'till' },
   ],
+  ['falls back to a served version', { resource: { ...pods, version: 'v9' } }, { resource: pods }],
   [
-    'a served version in place of one that is not',
-    { resource: { ...pods, version: 'v9' } },
-    { resource: pods },
-  ],
-  [
-    'a kind that is not served as it is: the server says so',
+    'passes an unserved kind through unchanged',
     { resource: { group: 'a.example', version: 'v1', resource: 'x' } },
     { resource: { group: 'a.example', version: 'v1', resource: 'x' } },
   ],
-])('resolves %s', (_, part, expected) => {
+])('%s', (_, part, expected) => {
   expect(ask(part)).toMatchObject({ type: 'question', question: expected })
 })
 
@@ -65,7 +61,7 @@ it.each<[Partial<AdmissionQuestion>, string]>([
   [{}, 'kind'],
   [{ object: text(' \n') }, 'text'],
   [{ resource: pods, object: { type: 'stored' } }, 'name'],
-])('%j lacks the %s', (part, what) => expect(ask(part)).toEqual({ type: 'missing', what }))
+])('reports that %j is missing the %s', (part, what) => expect(ask(part)).toEqual({ type: 'missing', what }))
 
 it.each([
   ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],

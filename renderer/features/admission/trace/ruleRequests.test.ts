@@ -18,23 +18,23 @@ const rule = (resources: readonly string[], operations = ['*'], apiGroups = ['*'
 })
 
 it.each([
-  ['each kind that is named', [rule(['pods', 'deployments'])], ['CREATE v1/pods', 'CREATE v1/deployments']],
-  ['the first operation that it has', [rule(['pods'], ['DELETE', 'UPDATE'])], ['UPDATE v1/pods']],
-  ['subresources by their name', [rule(['pods/exec'], ['CONNECT'])], ['CONNECT v1/pods/exec']],
+  ['includes each named kind', [rule(['pods', 'deployments'])], ['CREATE v1/pods', 'CREATE v1/deployments']],
+  ['prefers UPDATE over DELETE', [rule(['pods'], ['DELETE', 'UPDATE'])], ['UPDATE v1/pods']],
+  ['includes subresources', [rule(['pods/exec'], ['CONNECT'])], ['CONNECT v1/pods/exec']],
   [
-    'the version that the server prefers',
+    'uses the preferred version',
     [rule(['horizontalpodautoscalers'])],
     ['CREATE v2/horizontalpodautoscalers'],
   ],
   [
-    'a version that it names',
+    'uses the version in the rule',
     [rule(['horizontalpodautoscalers'], ['*'], ['autoscaling'], ['v1'])],
     ['CREATE v1/horizontalpodautoscalers'],
   ],
-  ['nothing of wildcards', [rule(['*', '*/*', 'pods/*'])], []],
-  ['nothing of what is not served', [rule(['jobs']), rule(['pods'], ['*'], ['apps'])], []],
+  ['skips wildcards', [rule(['*', '*/*', 'pods/*'])], []],
+  ['skips unserved resources', [rule(['jobs']), rule(['pods'], ['*'], ['apps'])], []],
   [
-    'no more than asked for',
+    'respects the limit',
     [rule(['pods', 'deployments', 'horizontalpodautoscalers'])],
     ['CREATE v1/pods', 'CREATE v1/deployments'],
   ],

@@ -69,7 +69,7 @@ it.each<[string, Partial<Trace>]>([
   expect(print(verdictOf(trace(part), 'Job'))).toBe(expected)
 })
 
-it('never calls a kind allowed, and counts a policy with several bindings once', () => {
+it('never reports a kind as allowed, and counts a policy with several bindings once', () => {
   const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
   expect(print(kindVerdict(trace({ steps }), 'Pod'))).toBe(
     'unknown | 1 policy and 0 webhooks can match this Pod request',

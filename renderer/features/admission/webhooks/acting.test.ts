@@ -51,7 +51,7 @@ it('offers every resource that a rule names, with its group', () => {
   )
 })
 
-describe('webhooks acting on', () => {
+describe('filterWebhooks', () => {
   it.each([
     [{}, ['pods', 'scale', 'all', 'roles', 'shop']],
     [{ resource: 'pods' }, ['pods', 'all', 'shop']],
@@ -63,22 +63,22 @@ describe('webhooks acting on', () => {
     [{ text: 'role create' }, ['roles']],
     [{ text: 'deploy' }, ['scale', 'all']],
     [{ text: 'no Service or URL' }, ['pods', 'scale', 'all', 'roles', 'shop']],
-  ])('%j', (over, expected) => {
+  ])('filters by %j', (over, expected) => {
     expect(shown(over).map(entry => entry.webhook.name)).toEqual(expected)
   })
 })
 
-it('what is shown by a wildcard alone is said', () => {
+it('counts webhooks that match only through a wildcard', () => {
   const filter = { ...noFilter, text: 'deploy' }
   expect(wildcardsInWords(shownWebhooks(webhooks, filter), filter)).toBe('1 matched by a wildcard rule')
   expect(wildcardsInWords(webhooks, noFilter)).toBe('')
 })
 
-it('the figure follows the filter', () => {
+it('formats the filtered count', () => {
   expect([shownInWords(5, 5), shownInWords(2, 5)]).toEqual(['5 webhooks', '2 of 5 webhooks'])
 })
 
-it('says what the calls may cost once a request is chosen', () => {
+it('reports the total timeout when a resource and an operation are selected', () => {
   const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'pay' }
   expect(waitingInWords(shownWebhooks(webhooks, filter), filter)).toBe(
     'create pods in pay: mutating webhook timeouts add up to 40 s (request timeout: 34 s)',
@@ -97,7 +97,7 @@ it.each([
     { resource: 'pods', namespace: 'none', text: 'zzz' },
     'No webhook matches the selected filters and “zzz”.',
   ],
-])('says why none is shown: %j', (over, words) => {
+])('explains an empty result for %j', (over, words) => {
   expect(nothingInWords(webhooks, { ...noFilter, ...over })).toBe(words)
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { chunksOf } from './chunks.ts'
 
-it('pieces are the text again and cut no character', () => {
+it('splits text losslessly without breaking surrogate pairs', () => {
   const text = `${'a'.repeat(1999)}${'👩'.repeat(3000)}`
   const chunks = chunksOf(text)
   expect(chunks.join('')).toBe(text)

@@ -102,7 +102,7 @@ class Store {
       if (taken !== null) return place + taken.shift
       if (this.lines.isStranded) return place
     }
-    throw new Error('no frame was taken')
+    throw new Error('no frame was accepted')
   }
 }
 
@@ -115,14 +115,14 @@ function held(place: number): Store {
   return store
 }
 
-describe('the line at the upper edge', () => {
-  it('is found where it went while main had not heard of the pause', () => {
+describe('scroll anchoring', () => {
+  it('finds the anchor if it moved before the pause took effect', () => {
     const store = held(950)
     store.drop(300)
     expect(store.lines.entry(store.send(950))?.number).toBe(950)
   })
 
-  it('stays as lines make room above it', () => {
+  it('keeps the anchor while earlier lines are evicted', () => {
     const store = held(950)
     let place = store.send(950)
     for (let round = 0; round < 20; round++) {
@@ -132,7 +132,7 @@ describe('the line at the upper edge', () => {
     }
   })
 
-  it('stays with those around it when it makes room itself', () => {
+  it('keeps the visible lines after the anchor itself is evicted', () => {
     const store = held(950)
     let place = store.send(950)
     for (let round = 0; round < 20; round++) {
@@ -145,9 +145,9 @@ describe('the line at the upper edge', () => {
   })
 
   it.each([
-    ['that lets it through stays', '95', 950],
-    ['that does not gives way to the next one that is let through', '96', 960],
-  ])('under a filter %s', (_rule, text, number) => {
+    ['keeps the anchor if it matches a new filter', '95', 950],
+    ['moves to the next matching line if the anchor is filtered out', '96', 960],
+  ])('%s', (_rule, text, number) => {
     const store = held(950)
     const place = store.send(950)
     store.feed.show({ filter: { ...everything, text } })

@@ -19,9 +19,9 @@ const line = (fields: Record<string, string> | null): LogEntry => ({
 it.each([
   ['fit the widest text', ['msg'], [line({ msg: 'a'.repeat(20) }), line({ msg: 'b' })], [], [22]],
   ['fit their name', ['request.method'], [line({})], [], [16]],
-  ['have a least and a most', ['a', 'b'], [line({ b: 'x'.repeat(1000) })], [], [6, 60]],
+  ['have a minimum and a maximum width', ['a', 'b'], [line({ b: 'x'.repeat(1000) })], [], [6, 60]],
   ['never shrink', ['msg'], [line({ msg: 'short' })], [33], [33]],
-  ['are not measured by lines without keys', ['msg'], [line(null)], [], [6]],
+  ['ignore lines without fields', ['msg'], [line(null)], [], [6]],
 ])('columns %s', (_rule, columns, entries, before, widths) => {
   expect(widthsOf(columns, entries, before)).toEqual(widths)
 })

@@ -9,25 +9,25 @@ const search = (text: string, change: { isPattern?: boolean; isCaseSensitive?: b
 })
 
 it.each([
-  ['text in any case', search('err'), 'Err no err', [0, 3, 7, 10]],
-  ['text in its case', search('err', { isCaseSensitive: true }), 'Err no err', [7, 10]],
-  ['text as it is, not as a pattern', search('a.c'), 'abc a.c', [4, 7]],
-  ['a pattern', search('\\d+', { isPattern: true }), 'a1 b22', [1, 2, 4, 6]],
-  ['nothing with nothing', search('x*', { isPattern: true }), 'abc', []],
-])('%s is marked', (_rule, asked, text, edges) => {
+  ['ignores case by default', search('err'), 'Err no err', [0, 3, 7, 10]],
+  ['supports case-sensitive search', search('err', { isCaseSensitive: true }), 'Err no err', [7, 10]],
+  ['matches plain text literally', search('a.c'), 'abc a.c', [4, 7]],
+  ['supports regular expressions', search('\\d+', { isPattern: true }), 'a1 b22', [1, 2, 4, 6]],
+  ['skips empty matches', search('x*', { isPattern: true }), 'abc', []],
+])('%s', (_rule, asked, text, edges) => {
   expect(hitsOf(asked)?.(text).flatMap(({ from, to }) => [from, to])).toEqual(edges)
 })
 
-it.each([null, search(''), search('(', { isPattern: true })])('%j marks nothing', asked => {
+it.each([null, search(''), search('(', { isPattern: true })])('returns no matcher for %j', asked => {
   expect(hitsOf(asked)).toBeNull()
 })
 
-it('a pattern that would take for ever elsewhere is soon done', () => {
+it('does not backtrack catastrophically', () => {
   const hits = hitsOf(search('(a+)+c', { isPattern: true }))
   expect(hits?.(`${'a'.repeat(1000)}b`)).toEqual([])
 })
 
-it('a pattern that cannot be read is told', () => {
+it('reports an invalid pattern', () => {
   expect(patternProblem(search('(a', { isPattern: true }))).toMatch(/^Invalid regular expression: .+/)
   expect(patternProblem(search('(a'))).toBeNull()
 })

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { segmentsOf } from './segments.ts'
 
-it('a line is cut where its look changes, and the rest is plain', () => {
+it('splits a line at style changes and leaves the rest unstyled', () => {
   expect(segmentsOf('ERROR disk full', [{ length: 5, color: 1, isBold: true }], [])).toEqual([
     { text: 'ERROR', looks: ['color1', 'bold'] },
     { text: ' disk full', looks: [] },
   ])
 })
 
-it('a hit may begin and end within a look', () => {
+it('splits spans at the boundaries of a search match', () => {
   expect(segmentsOf('abcdef', [{ length: 3, color: 2 }], [{ from: 2, to: 4 }])).toEqual([
     { text: 'ab', looks: ['color2'] },
     { text: 'c', looks: ['color2', 'hit'] },
@@ -17,14 +17,14 @@ it('a hit may begin and end within a look', () => {
   ])
 })
 
-it('hidden characters are marked in every stretch', () => {
+it('marks invisible characters in every segment', () => {
   expect(segmentsOf('a\u0000b\u202Ec', [{ length: 2, color: 4 }], [])).toEqual([
     { text: 'a⟨U+0000⟩', looks: ['color4'] },
     { text: 'b⟨U+202E⟩c', looks: [] },
   ])
 })
 
-it('spans and hits beyond the text are of no effect, and no text is lost', () => {
+it('clips spans and matches that extend past the text', () => {
   const segments = segmentsOf(
     'short',
     [
@@ -37,6 +37,6 @@ it('spans and hits beyond the text are of no effect, and no text is lost', () =>
   expect(segments.at(-1)).toEqual({ text: 'rt', looks: ['color1', 'hit'] })
 })
 
-it('an empty line has no stretches', () => {
+it('returns no segments for an empty line', () => {
   expect(segmentsOf('', [{ length: 1, color: 1 }], [])).toEqual([])
 })

@@ -14,28 +14,32 @@ const source = (id: number, pod: string, container = 'app', namespace = 'shop'):
 const labels = (...sources: readonly LogSource[]) => [...tagsOf(sources).values()].map(({ label }) => label)
 
 it.each([
-  ['of one pod by its containers', [source(0, 'web-1'), source(1, 'web-1', 'proxy')], ['app', 'proxy']],
-  ['of one container by their pods', [source(0, 'web-1'), source(1, 'web-2')], ['web-1', 'web-2']],
+  ['by container within a single Pod', [source(0, 'web-1'), source(1, 'web-1', 'proxy')], ['app', 'proxy']],
   [
-    'by both where both differ',
+    'by Pod if the container names are the same',
+    [source(0, 'web-1'), source(1, 'web-2')],
+    ['web-1', 'web-2'],
+  ],
+  [
+    'by Pod and container if both differ',
     [source(0, 'web-1'), source(1, 'web-2', 'proxy')],
     ['web-1/app', 'web-2/proxy'],
   ],
   [
-    'by their namespaces too where those differ',
+    'with the namespace if the namespaces differ',
     [source(0, 'web'), source(1, 'web', 'app', 'test')],
     ['shop/web', 'test/web'],
   ],
   [
-    'by the ends of long names',
+    'with the end of a long name',
     [source(0, 'a-rather-long-deployment-7d9f6c5b8-kmf6q'), source(1, 'b')],
     ['…loyment-7d9f6c5b8-kmf6q', 'b'],
   ],
-])('sources are told apart %s', (_rule, sources, wanted) => {
+])('labels sources %s', (_rule, sources, wanted) => {
   expect(labels(...sources)).toEqual(wanted)
 })
 
-it('eight sources have eight colours, and keep them when others join', () => {
+it('assigns distinct colors to eight sources and keeps them when another is added', () => {
   const eight = Array.from({ length: 8 }, (_, id) => source(id, `web-${id}`))
   const before = tagsOf(eight)
   expect(new Set([...before.values()].map(({ colour }) => colour)).size).toBe(8)

@@ -9,19 +9,19 @@ it.each([
   ['relative', '75s'],
   ['full', '2026-03-01T12:34:56.789Z'],
   ['time', clockText(new Date(moment))],
-] as const)('%s writes a moment so', (form, text) => {
+] as const)('formats a timestamp in the %s format', (form, text) => {
   expect(timeText(time, form, moment + 75_000)).toBe(text)
   expect(text.length).toBeLessThanOrEqual(timeWidths[form])
 })
 
-it('the time of day has milliseconds and two digits each', () => {
+it('zero-pads the clock time and includes milliseconds', () => {
   expect(clockText(new Date(2026, 0, 1, 3, 4, 5, 6))).toBe('03:04:05.006')
 })
 
-it('a clock that is behind makes no age below zero', () => {
+it('clamps the age to zero if the local clock is behind', () => {
   expect(timeText(time, 'relative', moment - 60_000)).toBe('0s')
 })
 
-it.each(['', 'yesterday'])('%j is no time', text => {
+it.each(['', 'yesterday'])('returns an empty string for %j', text => {
   expect(timeText(text, 'full', moment)).toBe('')
 })

@@ -13,7 +13,7 @@ function complete(marked: string): readonly string[] | null {
   return completeSelector(marked.replace('|', ''), caret, terms)?.options.map(({ text }) => text) ?? null
 }
 
-describe('what completes a selector', () => {
+describe('completeSelector', () => {
   it.each([
     ['|', ['app', 'app.kubernetes.io/name', 'tier']],
     ['ti|', ['tier']],
@@ -37,22 +37,22 @@ describe('what completes a selector', () => {
     expect(complete(marked)).toEqual(options)
   })
 
-  it('takes the place of what was typed, up to the caret', () => {
+  it('replaces the typed prefix up to the caret', () => {
     expect(completeSelector('app=we,tier=x', 6, terms)).toMatchObject({ from: 4, to: 6 })
   })
 })
 
-describe('fields that may be selected by', () => {
+describe('field selector terms', () => {
   const valuesOf = (column: string) => (column === 'Node' ? ['node-1'] : [])
 
-  it('are those of the kind, then those of every kind', () => {
+  it("lists the kind's fields before the common ones", () => {
     const fields = fieldTermsOf({ group: '', resource: 'pods' }, true, valuesOf)
     expect(fields[0]).toMatchObject({ key: 'status.phase' })
     expect(fields.find(({ key }) => key === 'spec.nodeName')?.values).toEqual(['node-1'])
     expect(fields.slice(-2).map(({ key }) => key)).toEqual(['metadata.name', 'metadata.namespace'])
   })
 
-  it('have no namespace where the kind has none', () => {
+  it('omits the namespace for a cluster-scoped kind', () => {
     const fields = fieldTermsOf({ group: 'example.com', resource: 'widgets' }, false, valuesOf)
     expect(fields.map(({ key }) => key)).toEqual(['metadata.name'])
   })

@@ -29,24 +29,24 @@ const snapshot = (status: SourcePhase, total = 0, isKnown = true): TableSnapshot
 const live: SourcePhase = { phase: 'live' }
 
 it.each([
-  ['nothing is known yet', snapshot(live, 0, false), plain, 'Loading Pods…', true],
+  ['no response has arrived', snapshot(live, 0, false), plain, 'Loading Pods…', true],
   ['the session is not ready', snapshot({ phase: 'waiting' }), plain, 'Waiting for connection', true],
   [
-    'the first list is under way',
+    'the initial list is loading',
     snapshot({ phase: 'loading', received: 0, total: 9 }),
     plain,
     'Loading Pods',
     true,
   ],
   [
-    'the filter lets nothing through',
+    'no row matches the filter',
     snapshot(live, 5),
     { ...plain, filter: 'x' },
     'No Pods match the filter',
     false,
   ],
   [
-    'selectors find none',
+    'no object matches the selectors',
     snapshot(live),
     { ...plain, labelSelector: 'a=b' },
     'No Pods match the selectors',
@@ -59,9 +59,9 @@ it.each([
     'No Pods in namespace shop',
     false,
   ],
-  ['the cluster has none', snapshot(live), plain, 'No Pods', false],
+  ['the cluster has no objects', snapshot(live), plain, 'No Pods', false],
   [
-    'no context of several gives any',
+    'all merged contexts failed',
     snapshot({ phase: 'failed', error: { kind: 'unreachable', message: 'x' } }),
     { ...plain, merged: ['d'] },
     'Could not load Pods from any context',
@@ -71,7 +71,7 @@ it.each([
   expect(emptyReason(given, query, 'Pods', false)).toMatchObject({ title, isPassing })
 })
 
-it('of a dump, no list claims that a server was asked, or that something may come', () => {
+it('does not mention the API server or future updates for a snapshot', () => {
   for (const query of [plain, { ...plain, namespaces: ['shop'] }, { ...plain, labelSelector: 'a=b' }])
     expect(emptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot|saved list/)
   expect(emptyReason(snapshot(live), plain, 'Pods', true).title).toBe('The snapshot contains no Pods')

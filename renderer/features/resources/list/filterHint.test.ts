@@ -26,7 +26,7 @@ it.each(
   expect(filterHint(filter, columns)).toBeNull()
 })
 
-it('a column that the list has not is named, with those it has', () => {
+it('reports an unknown column and lists the available ones', () => {
   expect(filterHint('web nope=3', columns)).toBe(
     'No column is named “nope”, so the filter searches for the text “nope=3”. Columns: Name, Status, Restarts, nominatednode.',
   )
@@ -37,10 +37,10 @@ it.each([
   ['status!==Running', 'The filter does not support “!==”. Use status!=Running.'],
   ['restarts>3', 'The filter does not support “>”. Use = or !=, for example restarts=3.'],
   ['name=~web.*', 'The filter does not support “=~”. Use = or !=, for example name=web.*.'],
-])('an operator that there is not is named: %s', (filter, hint) => {
+])('reports the unsupported operator in %s', (filter, hint) => {
   expect(filterHint(filter, columns)).toBe(hint)
 })
 
-it('before the columns are known nothing is called wrong', () => {
+it('gives no hint before the columns have loaded', () => {
   expect(filterHint('nope=3', [])).toBeNull()
 })

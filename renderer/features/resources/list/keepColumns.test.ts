@@ -7,7 +7,7 @@ vi.mock('#renderer/platform/live/index.ts', () => ({
   currentSettings: () => ({ lists: {} }),
 }))
 
-it('builds on an earlier change that the settings do not show yet', () => {
+it('builds on an earlier change that has not been saved yet', () => {
   keepColumns('pods', { widths: { Status: 300 } })
   keepColumns('pods', { hidden: ['Restarts'] })
   expect(changeSettings).toHaveBeenLastCalledWith({

@@ -4,31 +4,37 @@ import { selectorErrors } from './selectorErrors.ts'
 const refusal = 'field label not supported: spec.colour'
 
 it.each([
-  ['nothing typed, nothing wrong', '', '', undefined, [undefined, undefined]],
-  ['a refused field selector alone', '', 'spec.colour=red', refusal, [undefined, refusal]],
+  ['reports no errors for empty selectors', '', '', undefined, [undefined, undefined]],
+  ['assigns a server error to the field selector', '', 'spec.colour=red', refusal, [undefined, refusal]],
+  ['prefers the field selector if both are set', 'app=web', 'spec.colour=red', refusal, [undefined, refusal]],
   [
-    'a refused field selector beside a good label selector',
+    'assigns a server error to the label selector if it is the only one',
     'app=web',
-    'spec.colour=red',
+    '',
     refusal,
-    [undefined, refusal],
+    [refusal, undefined],
   ],
-  ['a refused label selector alone', 'app=web', '', refusal, [refusal, undefined]],
   [
-    'an unreadable label selector beside a good field selector',
+    'reports a parse error in the label selector',
     'app in',
     'metadata.name=x',
     refusal,
     [expect.any(String), undefined],
   ],
   [
-    'an unreadable field selector beside a good label selector',
+    'reports a parse error in the field selector',
     'app=web',
     'metadata.name',
     refusal,
     [undefined, expect.any(String)],
   ],
-  ['both unreadable', 'app in', 'metadata.name', undefined, [expect.any(String), expect.any(String)]],
+  [
+    'reports parse errors in both selectors',
+    'app in',
+    'metadata.name',
+    undefined,
+    [expect.any(String), expect.any(String)],
+  ],
 ] as const)('%s', (_name, labelSelector, fieldSelector, error, [label, field]) => {
   expect(selectorErrors({ labelSelector, fieldSelector }, error)).toEqual({ label, field })
 })

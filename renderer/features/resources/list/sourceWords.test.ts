@@ -41,19 +41,19 @@ it.each([
   ],
   ['unreachable', session('unreachable', 'Refused.'), [], 'unreachable', 'retry', 'Refused.'],
   [
-    'unreachable with old rows',
+    'unreachable with stale rows',
     session('unreachable', 'Refused.'),
     [stale],
     'unreachable',
     'retry',
     "Refused. This context's rows are out of date.",
   ],
-  ['in need of a login', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
-  ['being connected', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
+  ['signed out', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
+  ['still connecting', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
   ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
-  ['cut', session('ready'), [stale], 'stale', 'retry', "Cut. This context's rows are out of date."],
+  ['disconnected', session('ready'), [stale], 'stale', 'retry', "Cut. This context's rows are out of date."],
   [
-    'read in part',
+    'partly forbidden',
     session('ready'),
     [{ phase: 'denied', error, readableNamespaces: ['shop', 'till'] }, { phase: 'live' }],
     'forbidden',
@@ -61,7 +61,7 @@ it.each([
     'No permission to list pods in all namespaces. Showing only namespaces shop, till.',
   ],
   [
-    'without the kind',
+    'not serving the kind',
     session('ready'),
     [{ phase: 'kindGone', error }],
     'kind not served',
@@ -69,22 +69,22 @@ it.each([
     'This cluster does not serve Pods.',
   ],
   [
-    'still being read',
+    'still loading',
     session('ready'),
     [{ phase: 'loading', received: 500, total: 2000 }],
     'loading 500 of 2,000',
     null,
     '',
   ],
-] as const)('a context that is %s says so', (_, from, phases, state, action, detail) => {
+] as const)('describes a context that is %s', (_, from, phases, state, action, detail) => {
   expect(words(from, phases as readonly SourcePhase[])).toMatchObject({ state, action, detail })
 })
 
-it('a context that left the kubeconfig says so', () => {
+it('describes a context that was removed from the kubeconfig', () => {
   expect(words(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
 })
 
-it('a kind that is served in another version is live, and names the version', () => {
+it('names the version if the context serves a different one', () => {
   const resource = { group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers' }
   expect(
     contextWords({
@@ -97,7 +97,7 @@ it('a kind that is served in another version is live, and names the version', ()
   ).toMatchObject({ state: 'live', detail: 'Using v1, the version that this cluster serves.' })
 })
 
-it('the summary counts what is live', () => {
+it('counts the live contexts in the summary', () => {
   const live = words(session('ready'), [{ phase: 'live' }])
   expect(summaryText([live, live])).toBe('Live updates from all 2 contexts')
   expect(summaryText([live, words(null)])).toBe('Live updates from 1 of 2 contexts')

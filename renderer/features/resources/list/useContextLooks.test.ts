@@ -5,7 +5,7 @@ import { oldContexts } from './useContextLooks.ts'
 const error = { kind: 'unreachable', message: '' } as const
 const source = (context: string, status: SourcePhase): SourceStatus => ({ context, namespace: '', status })
 
-test('contexts with rows of before are told from live ones and from those without rows', () => {
+test('returns only the contexts with stale rows', () => {
   const sources = [
     source('live', { phase: 'live' }),
     source('stale', { phase: 'stale', since: 1, reason: error, retryAt: null }),

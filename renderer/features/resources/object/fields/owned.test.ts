@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { ownershipOf } from './owned.ts'
 
-it('lists managers by their latest write, leaves only, and what several own', () => {
+it('sorts managers by latest write, lists leaf paths and finds shared fields', () => {
   const entry = (manager: string, time: string, fieldsV1: unknown) => ({
     manager,
     operation: 'Update',

@@ -31,8 +31,8 @@ const kept: KubeObject = {
   spec: { template: { metadata: {}, spec: { containers: [{ name: 'web', image: 'a:1' }] } } },
 }
 
-describe('a comparison of revisions', () => {
-  it('looks at the template alone when one of them holds no more', () => {
+describe('compareRevisions', () => {
+  it('compares only the templates if one revision is a template', () => {
     const result = compareRevisions(
       { revision: revision('template'), object: kept },
       { revision: revision('object'), object: deployment('a:2', 7) },
@@ -42,7 +42,7 @@ describe('a comparison of revisions', () => {
     expect(result.rows.filter(row => row.kind === 'changed')).toHaveLength(1)
   })
 
-  it('overlooks status, versions and defaults only when asked to', () => {
+  it('ignores the status only if the option is set', () => {
     const pair = [
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 0 } }) },
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 1 } }) },

@@ -17,22 +17,22 @@ const none = { before: null, after: null }
 it.each([
   ['the newest two', [seen('3'), seen('2'), seen('1')], none, '2→3'],
   [
-    'the version before a change that was followed by status alone',
+    'against the last spec change, skipping status-only revisions',
     [seen('4', true), seen('3', true), seen('2'), seen('1')],
     none,
     '1→4',
   ],
   ['status changes when there is nothing else', [seen('2', true), seen('1', true)], none, '1→2'],
-  ['the template before the present one', [seen('1'), kept('r2'), kept('r1')], none, 'r1→1'],
-  ['the present template when there is no other', [seen('1'), kept('r1')], none, 'r1→1'],
-  ['what was chosen', [seen('3'), seen('2'), seen('1')], { before: '3', after: '1' }, '3→1'],
+  ['against the previous template', [seen('1'), kept('r2'), kept('r1')], none, 'r1→1'],
+  ['against the current template if there is no other', [seen('1'), kept('r1')], none, 'r1→1'],
+  ['the selected revisions', [seen('3'), seen('2'), seen('1')], { before: '3', after: '1' }, '3→1'],
   [
-    'the next kept one to a kept one',
+    'a rollout revision with its predecessor',
     [seen('1'), kept('r2'), kept('r1')],
     { before: null, after: 'r2' },
     'r1→r2',
   ],
-  ['nothing while there is one version', [seen('1')], none, 'none'],
+  ['nothing if there is only one revision', [seen('1')], none, 'none'],
 ] as const)('compares %s', (_name, revisions, chosen, expected) => {
   const pair = pairOf(revisions, chosen)
   expect(pair === null ? 'none' : `${pair.before.id}→${pair.after.id}`).toBe(expected)
