@@ -1,7 +1,7 @@
 /**
- * Content security policy of the page, the same in both hosts: nothing but our own files, no
- * inline code, no remote content. Styles that CodeMirror makes at run time carry the nonce.
- * @param connect sources the page may connect to, e.g. `ws://127.0.0.1:4711`; none in Electron.
+ * Builds the Content Security Policy for both hosts. It allows only bundled files, with no inline code or
+ * remote content. CodeMirror's runtime styles use the nonce.
+ * @param connectSources allowed `connect-src` values, e.g. `ws://127.0.0.1:4711`; empty in Electron
  */
 export function contentSecurityPolicy(nonce: string, connect: readonly string[]): string {
   return [
@@ -19,7 +19,7 @@ export function contentSecurityPolicy(nonce: string, connect: readonly string[])
   ].join('; ')
 }
 
-/** Where index.html holds the nonce, for code that adds styles of its own. */
+/** The meta tag in index.html that exposes the nonce to code that injects styles. */
 const noncePlace = /(<meta name="csp-nonce" content=")[^"]*(")/
 
 export function withNonce(html: string, nonce: string): string {

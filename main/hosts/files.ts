@@ -20,9 +20,9 @@ const types: Readonly<Record<string, string>> = {
 }
 
 /**
- * One file of the renderer, with the headers both hosts send. Paths outside `folder` and kinds
- * of files that the renderer has none of answer 404.
- * @param path the URL's path, still encoded
+ * Reads a renderer asset and adds the headers that both hosts send. Returns 404 for unknown file types and
+ * paths outside `folder`.
+ * @param path the percent-encoded URL path
  */
 export async function pageFile(folder: string, path: string, connect: readonly string[]): Promise<PageFile> {
   const name = localName(path)
@@ -60,7 +60,7 @@ const notFound: PageFile = {
   body: Buffer.from('File not found.'),
 }
 
-/** Path of a file below the renderer's folder, or null for what would leave it. */
+/** Returns the path relative to the renderer folder, or null if it is invalid or escapes the folder. */
 function localName(path: string): string | null {
   let decoded: string
   try {

@@ -2,14 +2,13 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 
 export interface Paced {
   ask(): void
-  /** Forgets what was asked and not run yet. */
+  /** Cancels any pending call. */
   stop(): void
 }
 
 /**
- * Runs at once, and however often it is asked again within `milliseconds`, once more at their
- * end. A machine that wakes says so several times (resumed, unlocked, online), and the last of
- * them is the one after which the network is there.
+ * Throttles `run` on the leading and trailing edges. The trailing call matters because a waking machine emits
+ * several events (resume, unlock, online), and the network is up only after the last.
  */
 export function paced(run: () => void, milliseconds: number, clock: Clock): Paced {
   let timer: Timer | null = null
@@ -37,5 +36,5 @@ export function paced(run: () => void, milliseconds: number, clock: Clock): Pace
   }
 }
 
-/** Shortest time between two attempts to bring connections back, in milliseconds. */
+/** Minimum interval between reconnect attempts. */
 export const wakePace = 3000

@@ -1,7 +1,6 @@
 import type { Target } from '#main/features/operations/targets.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-/** An object as a target of an operation, by its kind, name and whatever else matters. */
 export function targetFixture(
   kind: string,
   fields: Readonly<Record<string, unknown>> = {},

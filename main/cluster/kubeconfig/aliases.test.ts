@@ -60,7 +60,7 @@ async function expectSameContext(other: string): Promise<void> {
     [at(direct), other],
     [other, at(direct)],
   ] as const) {
-    // As earlier releases stored it: one ID, with the path as given.
+    // Earlier releases stored a single ID with the unresolved path.
     settings.change({ protectedIds: [contextIdOf(path.resolve(stored), 'live#eu')] })
     const opened = await open(used)
     expect(opened.readOnly()).toEqual(['live#eu'])

@@ -12,15 +12,15 @@ interface FileIdentity {
 }
 
 /**
- * A context ID contains the path by which its kubeconfig was reached. Symbolic links, hard links and
- * case-insensitive file systems therefore give one context several IDs. So does a file in KUBECONFIG that
- * overrides a context, for example to change its namespace, and takes the cluster from another file.
+ * Resolves the IDs that refer to the same context. An ID contains the kubeconfig path, so symlinks, hard
+ * links and case-insensitive file systems produce several IDs. A KUBECONFIG file that overrides a context but
+ * uses another file's cluster also adds an ID.
  */
 export class ContextAliases {
   readonly #files = new Map<string, FileIdentity>()
   readonly #overrides = new Map<ContextId, readonly ContextId[]>()
 
-  /** Groups the contexts that have the same name and use the same cluster entry. Unlisted ones keep their group. */
+  /** Groups contexts with the same name and cluster entry. Contexts not passed in keep their group. */
   group(contexts: readonly JoinedContext[]): void {
     for (const same of Map.groupBy(contexts, ({ name, clusterLabel }) => `${name}\n${clusterLabel}`).values())
       for (const { id, island } of same)
@@ -42,7 +42,7 @@ export class ContextAliases {
     for (const [file, identity] of found) this.#files.set(file, identity)
   }
 
-  /** The other IDs of a context: those with real paths, and those among `storedIds`. */
+  /** Returns the context's other IDs: its real-path IDs and any matches in `storedIds`. */
   of(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
     const ids = [id, ...(this.#overrides.get(id) ?? [])].flatMap(one => this.#inSameFile(one, storedIds))
     return [...new Set(ids)].filter(other => other !== id)
@@ -61,7 +61,7 @@ export class ContextAliases {
     return [contextIdOf(realPath, context.name, context.occurrence), ...stored]
   }
 
-  /** Synchronous only for a path that was stored after `load`, which the next write must already respect. */
+  /** Falls back to synchronous I/O for a path stored after `load`, so that it applies to the next write. */
   #identity(file: string): FileIdentity {
     let identity = this.#files.get(file)
     if (identity !== undefined) return identity

@@ -1,14 +1,14 @@
 /**
- * Certificates and keys make nine tenths of a kubeconfig, in base64. A YAML reader looks at each
- * of their characters several times; so they are taken out before and put back after.
+ * Base64 certificates and keys make up about 90% of a kubeconfig and slow down the YAML parser, so they are
+ * replaced with placeholders during parsing.
  */
 const blob = /(: +["']?)([A-Za-z0-9+/]{80,}={0,2})(?=["']?[ \t]*\r?$)/gm
 
-// Private to this process, so that no file can hold it by chance or by intent.
+// Random for each process, so that file content cannot collide with it.
 const marker = `blob${Math.random().toString(36).slice(2)}x`
 const placeholder = new RegExp(`^${marker}(\\d+)$`)
 
-/** Line numbers stay; columns change only behind a blob on its own line. */
+/** Preserves line numbers. Columns shift only after a blob on the same line. */
 export function liftBlobs(text: string): { readonly text: string; readonly blobs: readonly string[] } {
   const blobs: string[] = []
   const short = text.replace(blob, (_match, before: string, value: string) => {
@@ -18,7 +18,7 @@ export function liftBlobs(text: string): { readonly text: string; readonly blobs
   return { text: short, blobs }
 }
 
-/** Puts the blobs back in place, in a tree that nobody else holds yet. Shared branches are visited once. */
+/** Replaces the placeholders with their blobs, mutating the tree. Shared nodes are visited once. */
 export function restoreBlobs(root: unknown, blobs: readonly string[], seen = new Set<unknown>()): unknown {
   if (blobs.length === 0) return root
   if (typeof root === 'string') return blobs[Number(placeholder.exec(root)?.[1] ?? -1)] ?? root

@@ -3,15 +3,15 @@ import { at, listOf } from '#shared/kube/index.ts'
 import { flagOf, scalarText } from './scalars.ts'
 import type { Material, TlsTarget } from './types.ts'
 
-/** One entry of `clusters`, read against the folder of the file that holds it. */
+/** A kubeconfig `clusters` entry, with paths resolved relative to its file. */
 export interface Cluster {
   readonly server: string
   readonly tls: TlsTarget
   readonly proxyUrl: string
   readonly disableCompression: boolean
-  /** The part of `extensions` that exec plugins are given. */
+  /** The extension that is passed to exec plugins. */
   readonly execConfig: unknown
-  /** Why it cannot be used, as the end of a sentence about it; empty when it can. */
+  /** Why the cluster is unusable, such as "has no server URL". Empty if it is valid. */
   readonly fault: string
 }
 
@@ -35,10 +35,7 @@ export function readCluster(fields: unknown, folder: string): Cluster {
   }
 }
 
-/**
- * The pair `name` (a path) and `name-data` (base64). Data wins, as everywhere in Kubernetes; a
- * relative path starts at the folder of the file that holds the entry.
- */
+/** Reads `<name>-data` (base64) or else `<name>` (a path relative to `folder`), as Kubernetes does. */
 export function materialOf(fields: unknown, name: string, folder: string): Material | null {
   const encoded = scalarText(at(fields, `${name}-data`))
   if (encoded !== '') return { type: 'data', base64: encoded }
@@ -47,7 +44,7 @@ export function materialOf(fields: unknown, name: string, folder: string): Mater
   return { type: 'file', path: path.resolve(folder, written), written }
 }
 
-/** client-go takes `host:port` too, with https when there is anything about TLS beside it. */
+/** Like client-go, accepts `host:port` and defaults to https if TLS options are set. */
 function readServer(written: string, hasTls: boolean): { readonly server: string; readonly fault: string } {
   if (written === '') return { server: '', fault: 'has no server URL' }
   const address = /^[a-z][a-z0-9+.-]*:\/\//i.test(written)

@@ -1,7 +1,4 @@
-/**
- * Text of a file as editors of all systems write it: UTF-8 with or without a byte order mark,
- * UTF-16 of either order (PowerShell writes it), any line ending.
- */
+/** Decodes UTF-8, with or without a BOM, and UTF-16 in either byte order. PowerShell writes UTF-16. */
 export function decodeText(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes)
 }

@@ -32,7 +32,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-/** Asks about a path of a mount that is stalled, and is told to give up. */
+/** Simulates an operation that times out. Returns a function that completes it. */
 async function stall(file: string): Promise<(value: string) => void> {
   const { promise, resolve } = Promise.withResolvers<string>()
   const asked = expect(disk.ask(file, () => promise)).rejects.toThrow(Stalled)

@@ -2,45 +2,43 @@ import { constants, type Stats } from 'node:fs'
 import { open, readdir, realpath, stat } from 'node:fs/promises'
 import type { Clock } from '#shared/async/index.ts'
 
-/** A disk that is there answers within this time, however busy it is; a stalled mount never does. */
+/** Long enough for a busy disk. A stalled mount never responds. */
 const patienceMillis = 2000
 
-/**
- * Each question that hangs holds one of the four threads that Node has for all its files and
- * names of hosts; so many may, and the rest goes on.
- */
+/** Each stalled call blocks one of libuv's four threads, which serve all file and DNS operations. */
 const maximumHanging = 2
 
-/** Thrown where the disk gave no answer in time. */
+/** Thrown when a file operation times out. */
 export class Stalled extends Error {}
 
-/** Thrown for what is there and is no regular file. */
 export class NotRegular extends Error {}
 
-/** Thrown for a file beyond the size asked for. */
 export class TooLarge extends Error {}
 
 /**
- * The disk, asked without keeping anybody: paths come from settings and the environment and may
- * lead to a mount whose server is gone, to a pipe, or to a device.
+ * File system access with timeouts. User-supplied paths can point to a dead network mount, a pipe or a
+ * device.
  */
 export class PatientDisk {
   readonly #clock: Clock
   readonly #answered: () => void
   readonly #hanging = new Set<string>()
 
-  /** @param answered told when a question that was given up was answered after all */
+  /** @param onRecovered called when an operation completes after it timed out */
   constructor(clock: Clock, answered: () => void) {
     this.#clock = clock
     this.#answered = answered
   }
 
-  /** Whether a question about the path is not even asked: it hangs already, or too many others do. */
+  /** Whether operations on this path fail immediately, because it is stalled or too many others are. */
   refuses(file: string): boolean {
     return this.#hanging.has(file) || this.#hanging.size >= maximumHanging
   }
 
-  /** Null for what is not there. @throws Stalled, or the system's error */
+  /**
+   * Returns null if the path does not exist.
+   * @throws FileTimeoutError or a system error
+   */
   async stat(file: string): Promise<Stats | null> {
     try {
       return await this.ask(file, () => stat(file))
@@ -50,27 +48,27 @@ export class PatientDisk {
     }
   }
 
-  /** Null for what is not there, may not be looked at, or does not answer. */
+  /** Like `stat`, but returns null on any error. */
   async look(file: string): Promise<Stats | null> {
     return this.stat(file).catch(() => null)
   }
 
-  /** The path without links; as it is where that cannot be told. */
+  /** Resolves symlinks. Returns the path unchanged on error. */
   async realPath(file: string): Promise<string> {
     return this.ask(file, () => realpath(file)).catch(() => file)
   }
 
-  /** Empty for a folder that is not there, or not ours to read. */
+  /** Returns an empty list if the folder is missing or unreadable. */
   async entries(folder: string): Promise<readonly string[]> {
     return this.ask(folder, () => readdir(folder)).catch(() => [])
   }
 
-  /** @throws Stalled, NotRegular, TooLarge, or the system's error */
+  /** @throws FileTimeoutError, NotRegularFileError, FileTooLargeError or a system error */
   async read(file: string, maximumBytes: number): Promise<Uint8Array> {
     return this.ask(file, () => readRegularFile(file, maximumBytes))
   }
 
-  /** Waits for the answer of the system, but not for ever. @throws Stalled */
+  /** @throws FileTimeoutError */
   async ask<T>(file: string, question: () => Promise<T>): Promise<T> {
     if (this.refuses(file)) throw new Stalled()
     const answer = question()
@@ -92,12 +90,12 @@ export class PatientDisk {
   }
 }
 
-/** Opened without waiting: a pipe without a writer, or the log of the kernel, would keep its reader for ever. */
+/** Uses O_NONBLOCK, because a pipe without a writer or the kernel log would block forever. */
 async function readRegularFile(file: string, maximumBytes: number): Promise<Uint8Array> {
   const handle = await open(file, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
   try {
     if (!(await handle.stat()).isFile()) throw new NotRegular()
-    // The size that the system tells may be wrong: of the kernel's files it says 0.
+    // Count bytes while reading, because `stat` reports a size of 0 for kernel files.
     const chunks: Uint8Array[] = []
     let bytes = 0
     for await (const chunk of handle.createReadStream({ autoClose: false, highWaterMark: 1 << 20 })) {

@@ -13,7 +13,7 @@ interface Candidate extends CloudName {
   readonly qualifiers: string[]
 }
 
-/** What can distinguish contexts with the same name, the most useful first. */
+/** Fields that can distinguish contexts with the same name, most useful first. */
 const fields: readonly ((candidate: Candidate) => string | undefined)[] = [
   ({ entry }) => (entry.origin === 'kubeconfig' ? '' : entry.origin),
   ({ name }) => name.toLowerCase(),
@@ -52,7 +52,7 @@ export function withDisplayNames(
   })
 }
 
-/** Adds each field that splits the group, until every context is alone. */
+/** Appends distinguishing fields as qualifiers until every context is unique. */
 function qualify(group: readonly Candidate[], [field, ...rest]: typeof fields): void {
   if (group.length < 2 || field === undefined) return
   const parts = Map.groupBy(group, candidate => field(candidate) ?? '')
@@ -63,7 +63,10 @@ function qualify(group: readonly Candidate[], [field, ...rest]: typeof fields): 
   }
 }
 
-/** The length of the folders that all values start with, or of the words if a value would still be too long. */
+/**
+ * Returns the length of the common directory prefix, or of the common word prefix if a value would still be
+ * too long.
+ */
 function commonPrefixLength(values: readonly string[]): number {
   const [first = ''] = values
   let length = 0

@@ -43,7 +43,7 @@ function replaceScalar(text: string, { range, type }: Scalar, value: string): st
   const [start = 0, end = 0] = range ?? []
   // The range of a block scalar includes its final line break.
   const old = text.slice(start, end).trimEnd()
-  // Scripts often cut tokens out of a kubeconfig, so unquoted tokens stay unquoted.
+  // Scripts often extract tokens from a kubeconfig as text, so unquoted tokens stay unquoted.
   const isPlain = type === 'PLAIN' && old !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
   const before = old === '' && text[start - 1] === ':' ? ' ' : ''
   const after = old === '' && text[start] === '#' ? ' ' : ''

@@ -10,7 +10,7 @@ import type { ParsedKubeconfig } from './types.ts'
 
 export type KubeconfigSource = KubeconfigFile['from']
 
-/** A file to read. In a folder, what is no kubeconfig is passed over in silence. */
+/** A file to load. Files found by scanning a folder are skipped silently if they are not kubeconfigs. */
 export interface Candidate {
   readonly path: string
   readonly from: KubeconfigSource
@@ -22,14 +22,14 @@ export interface Places {
   readonly home: string
   /** Files and folders that the user added. */
   readonly added: readonly string[]
-  /** Folder of pasted files. */
+  /** The folder that stores pasted kubeconfigs. */
   readonly pastedFolder: string
 }
 
-/** Beyond this a file is no kubeconfig that people keep: not read, but listed with the reason. */
+/** Larger files are not parsed, and are listed with an error. */
 export const maximumBytes = 20_000_000
 
-/** Every file to read, in order, each once, even when it is reached by two ways. */
+/** Lists the files to load, in order and deduplicated by real path. */
 export async function findCandidates(places: Places, disk: PatientDisk): Promise<readonly Candidate[]> {
   const found = [...configuredFiles(places)]
   for (const written of places.added) {
@@ -69,7 +69,7 @@ export function resolveFile(file: string): string {
   return realParent === undefined ? path.resolve(file) : path.join(realParent, rest)
 }
 
-/** `~` is the home folder, as people write it in settings. */
+/** Resolves a path from the settings, expanding a leading `~`. */
 export function absolutePath(written: string, home: string): string {
   return path.resolve(written.replace(/^~(?=$|[/\\])/, home))
 }
@@ -83,7 +83,7 @@ async function expandPath(
   return isFolder ? filesOfFolder(file, from, disk) : [{ path: file, from, isOfFolder: false }]
 }
 
-/** Of a folder that is not there yet, or not ours to read, none: it is watched and may appear. */
+/** Returns no files if the folder is missing or unreadable. The folder is watched and may appear later. */
 async function filesOfFolder(
   folder: string,
   from: KubeconfigSource,
@@ -100,10 +100,9 @@ async function filesOfFolder(
   return files
 }
 
-/** Messages do not name the file: it is shown beside them. */
 const unread = { currentContext: '', contexts: [], clusters: [], users: [] }
 
-/** Reads files and keeps what it read for as long as size and time of the file stay. */
+/** Parses kubeconfig files and caches each result until the file's size, timestamps or inode change. */
 export class FileReader {
   readonly #disk: PatientDisk
   readonly #read = new Map<string, { readonly stamp: string; readonly parsed: ParsedKubeconfig }>()
@@ -127,12 +126,12 @@ export class FileReader {
       return parsed
     } catch (error) {
       const failed = failure(unreadable(error))
-      // A mount that does not answer for a while takes nobody's contexts away.
+      // Keep the cached contexts while a mount is temporarily unresponsive.
       return error instanceof Stalled ? { ...failed, ...known?.parsed, problem: failed.problem } : failed
     }
   }
 
-  /** Forgets files that are not read any more. */
+  /** Evicts all other files from the cache. */
   keepOnly(files: ReadonlySet<string>): void {
     for (const file of this.#read.keys()) if (!files.has(file)) this.#read.delete(file)
   }
@@ -142,7 +141,7 @@ function failure(message: string, kind: AppErrorBody['kind'] = 'badConfig') {
   return { ...unread, isKubeconfig: true, problem: { kind, message } } satisfies ParsedKubeconfig
 }
 
-/** By the code alone: the message of the system names the file once more. */
+/** Uses only the error code, because the system's message includes the path, which the UI already shows. */
 export function unreadable(error: unknown): string {
   if (error instanceof Stalled)
     return 'Timed out reading the file. Gatehouse will load it when the disk responds.'

@@ -3,9 +3,8 @@ import type { PatientDisk } from './disk.ts'
 import { absolutePath, type Places, resolveFile } from './files.ts'
 
 /**
- * Folders to watch for changes of the list, each with the base names that matter in it; an empty
- * set means that every name does. A link is watched at both of its ends.
- * What does not answer is left out: to watch it would hang too.
+ * Maps each folder to watch to the relevant file names in it. An empty set means all files. Includes both a
+ * symlink and its target. Skips stalled paths, because watching them would hang.
  */
 export async function foldersOf(
   places: Places,

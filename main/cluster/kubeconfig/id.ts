@@ -2,9 +2,9 @@ import { isAbsolute } from 'node:path'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /**
- * Identity of a context: its file and its name, which may hold anything (slashes, colons, `#`,
- * emoji). `%` and `#` of the path are escaped, so that the first `#` ends it.
- * @param occurrence 0 for the first context of that name in its file
+ * Builds a context ID from its file and name. The name can contain any character, so `%` and `#` are escaped
+ * in the path and the first `#` is the separator.
+ * @param occurrence 0 for the first context with that name in the file
  */
 export function contextIdOf(path: string, name: string, occurrence = 0): ContextId {
   const file = path.replaceAll('%', '%25').replaceAll('#', '%23')
@@ -17,7 +17,7 @@ interface ContextIdParts {
   readonly occurrence: number
 }
 
-/** The inverse of `contextIdOf`. Null for the IDs of the sample cluster and of snapshots. */
+/** The inverse of `formatContextId`. Returns null for sample cluster and snapshot IDs. */
 export function parseContextId(id: ContextId): ContextIdParts | null {
   const [, file, occurrence = '0', name = ''] = /^([^#]+?)(?:%00(\d+))?#(.*)$/s.exec(id) ?? []
   if (file === undefined || !isAbsolute(file)) return null

@@ -1,6 +1,6 @@
 /**
- * Kubeconfig files: which there are, what contexts they hold, and what it takes to reach one.
- * Only refreshed OIDC tokens are written back. Credentials go to the session only.
+ * Finds, parses and watches kubeconfig files, and resolves contexts to connection settings. Only refreshed
+ * OIDC tokens are written back. Credentials are passed only to sessions.
  */
 
 export { homeFolder } from './home.ts'

@@ -9,14 +9,13 @@ import type { Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
 import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
 
-/** A file as it was read. */
 export interface Island {
   readonly path: string
   readonly from: KubeconfigSource
   readonly parsed: ParsedKubeconfig
 }
 
-/** A context with the cluster and user it leads to, from whichever file they came. */
+/** A context joined with its cluster and user, which can come from other files. */
 export interface JoinedContext {
   readonly id: ContextId
   readonly name: string
@@ -29,12 +28,12 @@ export interface JoinedContext {
   readonly clusterLabel: string
   readonly userLabel: string
   readonly borrowed: readonly string[]
-  /** True when credentials of one file go to a server that another names. */
+  /** True if the credentials and the server come from different files. */
   readonly mixesFiles: boolean
   readonly problem?: AppErrorBody
 }
 
-/** An entry and the file it was found in; `repeated` are the lines of those of the same name. */
+/** An entry and its file. `duplicateLines` locates conflicting entries with the same name. */
 interface Found {
   readonly entry: NamedEntry
   readonly island: Island
@@ -42,8 +41,8 @@ interface Found {
 }
 
 /**
- * Joins the contexts of all files. Files are islands: names of one never shadow those of
- * another. Only what a file of KUBECONFIG lacks is looked for in the others of KUBECONFIG.
+ * Joins each context with its cluster and user. Names in one file never shadow those in another. A file in
+ * KUBECONFIG falls back to the other KUBECONFIG files only for entries that it does not define.
  */
 export function* joining(islands: readonly Island[]): Steps<readonly JoinedContext[]> {
   const lenders = islands.filter(island => island.from === 'KUBECONFIG')

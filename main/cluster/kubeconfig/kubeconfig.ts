@@ -21,28 +21,24 @@ interface KubeconfigOptions {
   readonly settings: SettingsStore
   readonly clock: Clock
   readonly env: Readonly<Record<string, string | undefined>>
-  /** The user's home folder. */
   readonly home: string
-  /** Gatehouse's own folder; pasted text is kept below it. */
+  /** The app's data folder, where pasted kubeconfigs are stored. */
   readonly dataFolder: string
-  /** Contexts that come from no kubeconfig: the sample cluster and opened snapshots. */
+  /** Contexts without a kubeconfig: the sample cluster and open snapshots. */
   readonly extra?: ReadonlyObservable<readonly ContextEntry[]>
   readonly impersonate?: ImpersonationOverride | undefined
-  /** The login shell failed, so `env` may lack KUBECONFIG. */
+  /** True if the login shell failed, so KUBECONFIG may be missing from `env`. */
   readonly hasShellFailed?: boolean
 }
 
-/**
- * Lists the contexts of all kubeconfigs and keeps the list current; it is there once the promise
- * is kept. Files are read and nothing else: no server is contacted and no plugin run.
- */
+/** Loads all kubeconfigs and watches them for changes. Does not contact servers or run exec plugins. */
 export async function createKubeconfig(options: KubeconfigOptions): Promise<Kubeconfig> {
   const kubeconfig = new KubeconfigFiles(options)
   await kubeconfig.reload()
   return kubeconfig
 }
 
-/** What one reading of all files found. Replaced as a whole: nobody sees the half of it. */
+/** The result of loading all files. Replaced atomically. */
 interface Reading {
   readonly islands: readonly Island[]
   readonly joined: ReadonlyMap<string, JoinedContext>
@@ -61,7 +57,7 @@ class KubeconfigFiles implements Kubeconfig {
   readonly #subscriptions: readonly Unsubscribe[]
   #paths: readonly string[]
   #reading: Reading = { islands: [], joined: new Map(), entries: [], missingCurrent: '' }
-  /** What was told last, to see whether the list is as it was. */
+  /** The last published list as JSON, for change detection. */
   #told = ''
   #present: Promise<void> = Promise.resolve()
   #next: Promise<void> | null = null
@@ -86,7 +82,7 @@ class KubeconfigFiles implements Kubeconfig {
     ]
   }
 
-  /** One reading at a time; who asks during one gets the next, which sees what was there when he asked. */
+  /** Runs one load at a time. Calls made during a load share the next one, so they see the latest files. */
   reload(): Promise<void> {
     this.#next ??= this.#present.then(() => {
       this.#next = null
@@ -97,11 +93,11 @@ class KubeconfigFiles implements Kubeconfig {
     return this.#next
   }
 
-  /** Others have their turns meanwhile: hundreds of contexts take a while. */
+  /** Yields to the event loop, because loading hundreds of contexts is slow. */
   async #readAll(): Promise<void> {
     if (this.#isClosed) return
     const places = this.#places()
-    // Watched before they are read: what changes in between is read again.
+    // Watch before reading, so that no change is missed in between.
     await this.#watcher.watch(await foldersOf(places, this.#disk))
     const candidates = await findCandidates(places, this.#disk)
     this.#reader.keepOnly(new Set(candidates.map(candidate => candidate.path)))
@@ -202,7 +198,7 @@ class KubeconfigFiles implements Kubeconfig {
     for (const unsubscribe of this.#subscriptions) unsubscribe()
   }
 
-  /** What cannot be read now is not remembered. @throws AppError `badConfig` */
+  /** @throws AppError `badConfig` */
   async #tryOut(file: string): Promise<void> {
     const refused = (why: string) => new AppError({ kind: 'badConfig', message: `${file}: ${why}` })
     try {
@@ -222,7 +218,7 @@ class KubeconfigFiles implements Kubeconfig {
     return { env, home, added: this.#paths, pastedFolder: path.resolve(dataFolder, 'kubeconfigs') }
   }
 
-  /** Tells the list, unless it is as it was: settings change often, contexts seldom. */
+  /** Publishes the list only if it changed. Settings change far more often than contexts. */
   #publish(): void {
     const { value, writeBlock } = this.#options.settings
     const extra = this.#options.extra?.get() ?? []

@@ -6,7 +6,7 @@ import { withTiles } from './tiles.ts'
 import type { Steps } from './turns.ts'
 import { signInOf } from './user.ts'
 
-/** What the settings say of the contexts, whatever they came from. */
+/** Applies the user's settings to contexts of any origin. */
 export function foldSettings(entries: readonly ContextEntry[], settings: Settings): readonly ContextEntry[] {
   const named = withDisplayNames(entries, settings.contextAliases)
   return withTiles(named, settings.colours).map(entry => foldInto(entry, settings))
@@ -34,7 +34,7 @@ export function isProtectedBy(
   )
 }
 
-/** The entries of contexts before settings are folded in. */
+/** Builds the list entries, before settings are applied. */
 export function* listing(
   contexts: readonly JoinedContext[],
   current: string | null,
@@ -71,9 +71,8 @@ function entryOf(context: JoinedContext, isCurrent: boolean): ContextEntry {
 }
 
 /**
- * What must be agreed to before the first opening, in one sentence; empty when nothing. The
- * files of KUBECONFIG are the user's own, and kubectl runs their plugins unasked; text that was
- * pasted or added may come from anyone, and a plugin is a program.
+ * Returns the consent prompt to show before the context is first opened, or '' if none is needed. Exec
+ * plugins in KUBECONFIG files are trusted, as in kubectl, but pasted or added files can come from anyone.
  */
 function consentQuestion(context: JoinedContext): string {
   const { authentication } = context.user
@@ -87,8 +86,8 @@ function consentQuestion(context: JoinedContext): string {
 }
 
 /**
- * The context that kubectl would use: the first current-context of its files, in the first file
- * that has it. `id` is null where none is named, or where none of the name is there.
+ * Finds the context that kubectl would use: the first `current-context`, from the first file that defines it.
+ * `id` is null if none is set or the named context does not exist.
  */
 export function currentContext(
   islands: readonly Island[],

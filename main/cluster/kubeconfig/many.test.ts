@@ -14,7 +14,7 @@ afterEach(() => rmSync(home, { recursive: true }))
 
 const blob = Buffer.alloc(1500, 9).toString('base64')
 
-/** A kubeconfig of 25 contexts with certificates, as tools write it. */
+/** Writes a kubectl-style kubeconfig with 25 contexts and certificates. */
 function writeFile(name: string): string {
   const each = (make: (index: number) => string) => Array.from({ length: 25 }, (_, i) => make(i)).join('')
   const clusters = each(
@@ -53,6 +53,6 @@ test('500 contexts in 20 files are listed, and others have their turns meanwhile
   kubeconfig.close()
   expect(contexts).toHaveLength(500)
   expect(contexts.every(({ problem }) => problem === undefined)).toBe(true)
-  // One between any two files at the least; how long they are is for the bench to say.
+  // At least one tick per file. The benchmark measures their duration.
   expect(turns).toBeGreaterThan(20)
 })

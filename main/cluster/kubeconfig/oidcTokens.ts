@@ -17,7 +17,10 @@ export async function tokenUpdatesSettled(): Promise<void> {
   await Promise.allSettled(pendingUpdates)
 }
 
-/** The tokens that are in the kubeconfig now. @throws AppError `loginNeeded` */
+/**
+ * Reads the tokens currently stored in the kubeconfig.
+ * @throws AppError `loginNeeded`
+ */
 export async function readOidcTokens(provider: OidcProvider): Promise<OidcTokens> {
   try {
     return tokensIn(await readFile(provider.file), provider)

@@ -9,19 +9,18 @@ import { atOnce, type Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig, Tree } from './types.ts'
 import { pasteMistake, yamlWords } from './yamlWords.ts'
 
-/** Enough for the anchors that people write, far too few for an alias bomb. */
+/** Allows normal use of anchors while preventing alias bombs. */
 const maximumAliases = 100
 
 /**
- * Reads a kubeconfig as YAML of any style, or JSON. Never throws: a text that cannot be read is
- * told by `problem` with line and column. Messages neither name the file, which is shown beside
- * them, nor quote from it, since it holds credentials.
+ * Parses a YAML or JSON kubeconfig. Never throws: errors are returned in `problem`, with line and column.
+ * Messages omit the file name, which the UI shows, and never quote the content, which has credentials.
  */
 export function parseKubeconfig(text: string): ParsedKubeconfig {
   return atOnce(parsing(text))
 }
 
-/** The same in steps, for files of hundreds of contexts. */
+/** Incremental version of `parseKubeconfig`, for large files. */
 export function* parsing(text: string): Steps<ParsedKubeconfig> {
   if (controlCharacter.test(text)) return { ...empty, isKubeconfig: false, problem: noText }
   const outcome = yield* readTree(replaceBareCr(text))
@@ -44,7 +43,7 @@ export function* parsing(text: string): Steps<ParsedKubeconfig> {
 
 const empty = { currentContext: '', contexts: [], clusters: [], users: [] }
 
-/** What no YAML and no JSON may contain. */
+/** Control characters that are invalid in both YAML and JSON. */
 const controlCharacter = /[\0-\x08\x0e-\x1f]/
 
 const noText: AppErrorBody = {
@@ -66,7 +65,7 @@ function namedEntries({ root, lineOf }: Tree, list: string, field: string): read
     .map(item => ({ name: nameOf(item), fields: item[field], line: lineOf(item) }))
 }
 
-/** A name is taken as written: a context may well be called `null`. */
+/** Uses the name verbatim, because `null` is a valid context name. */
 function nameOf(item: Readonly<Record<string, unknown>>): string {
   const name = at(item, 'name')
   return typeof name === 'string' ? name : scalarText(name)
@@ -115,7 +114,7 @@ function* readTree(text: string): Steps<Outcome> {
   }
 }
 
-/** kubectl reads only the first YAML document. So do we, with a warning if another has content. */
+/** Like kubectl, only the first YAML document is read. Warns if a later document has content. */
 function ignoredDocuments(
   text: string,
   { errors }: YamlDocument,
@@ -138,7 +137,7 @@ function unreadable(line: number, column: number, reason: string): AppErrorBody 
   return { kind: 'badConfig', message: `Line ${line}, column ${column}: ${reason}.` }
 }
 
-/** The parser refuses too many aliases with a `ReferenceError`, as it does one without an anchor. */
+/** The parser throws a `ReferenceError` for both excessive and unresolved aliases, so check the message. */
 function unexpandable(error: unknown): AppErrorBody {
   const isBomb = error instanceof Error && error.message.startsWith('Excessive alias count')
   const reason = isBomb
@@ -147,7 +146,7 @@ function unexpandable(error: unknown): AppErrorBody {
   return { kind: 'badConfig', message: `Cannot expand the YAML aliases: ${reason}.` }
 }
 
-/** Lines of the items of the three lists, found by their place in the document. */
+/** Maps each context, cluster and user entry to its line number. */
 function linesOfItems(
   document: YamlDocument,
   root: unknown,

@@ -6,9 +6,8 @@ import { AppError, errorMessage } from '#shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
 /**
- * Keeps pasted text as a file that only its owner may read, named after its content: pasting the
- * same text again changes nothing.
- * @throws AppError `invalid` when the text is no kubeconfig
+ * Saves pasted text with owner-only permissions. The file name is a content hash, so repeats are idempotent.
+ * @throws AppError `invalid` if the text is not a kubeconfig
  */
 export function keepPasted(text: string, folder: string): void {
   const parsed = parseKubeconfig(text)

@@ -2,9 +2,9 @@ import type { Steps } from './turns.ts'
 import type { Tree } from './types.ts'
 
 /**
- * Reads the plain block style in which kubectl and the clouds' tools write kubeconfigs, some
- * twenty times faster than a full YAML reader: start-up reads hundreds of them. Anything beyond
- * keys, plain or simply quoted scalars and block lists gives null, and the full reader decides.
+ * Fast path for the plain block YAML that kubectl and cloud CLIs write, about 20 times faster than the full
+ * parser. Supports only keys, simple scalars and block lists. Returns null for anything else, so that the
+ * caller falls back to the full parser.
  */
 export function* readRegular(text: string): Steps<Tree | null> {
   const lines = yield* splitLines(text)
@@ -16,14 +16,14 @@ export function* readRegular(text: string): Steps<Tree | null> {
 }
 
 interface Line {
-  /** Column of the dash of an item, else of the key. */
+  /** The column of the dash for a list item, otherwise of the key. */
   column: number
   isItem: boolean
-  /** Column of what stands behind the dash. */
+  /** The column where the content starts, after any dash. */
   readonly content: number
-  /** Null for an item that is a scalar. */
+  /** Null for a scalar list item. */
   readonly key: string | null
-  /** Null when the value stands on the following lines. */
+  /** Null if the value is on the following lines. */
   readonly value: unknown
   readonly number: number
 }
@@ -41,7 +41,7 @@ function* splitLines(text: string): Steps<Line[] | null> {
     if (match === null) return null
     const [, indent = '', dash = '', key, written] = match
     const value = written === undefined ? null : scalar(written)
-    // A plain scalar that ends with a colon would be a key; a bare dash or an empty line a null.
+    // Unsupported: a plain scalar that ends in a colon is a key, and a bare dash is null.
     if (value === undefined || (key === undefined && (dash === '' || value === null))) return null
     const column = indent.length
     const content = column + dash.length
@@ -50,7 +50,7 @@ function* splitLines(text: string): Steps<Line[] | null> {
   return result
 }
 
-/** Undefined for what only the full reader may judge. */
+/** Returns undefined if the scalar needs the full parser. */
 function scalar(written: string): unknown {
   if (written === '{}') return {}
   if (written === '[]') return []
@@ -71,7 +71,7 @@ class RegularReader {
     return this.#next === this.#lines.length
   }
 
-  /** A mapping or list at exactly this column, or null when the text is not regular. */
+  /** Parses a mapping or list at exactly this column. Returns null for unsupported syntax. */
   node(column: number): unknown {
     const line = this.#lines[this.#next]
     if (line === undefined || line.column !== column) return null
@@ -93,7 +93,7 @@ class RegularReader {
     }
   }
 
-  /** The value of a key that has none on its own line: a deeper node, or a list at the same column. */
+  /** Parses a value that starts on the next line: an indented node, or a list at the same column. */
   #below(column: number): unknown {
     const line = this.#lines[this.#next]
     if (line === undefined || line.column < column) return ''
@@ -118,7 +118,7 @@ class RegularReader {
       this.#next++
       return line.value
     }
-    // The first key of the mapping stands behind the dash, the others below it.
+    // The mapping's first key follows the dash, and its other keys align with it.
     line.column = line.content
     line.isItem = false
     return this.#mapping(line.content)

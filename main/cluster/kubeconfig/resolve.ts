@@ -3,7 +3,7 @@ import type { Cluster } from './cluster.ts'
 import type { JoinedContext } from './islands.ts'
 import type { Authentication, Impersonation, ImpersonationOverride, ResolvedContext } from './types.ts'
 
-/** @param cluster that of the context, which has no problem */
+/** @param cluster the context's cluster, already validated */
 export function resolveContext(
   context: JoinedContext,
   cluster: Cluster,
@@ -52,7 +52,7 @@ function withClusterInfo(authentication: Authentication, cluster: Cluster): Auth
     ...(serverName && { 'tls-server-name': serverName }),
     ...(insecure && { 'insecure-skip-tls-verify': true }),
     ...(authority?.type === 'data' && { 'certificate-authority-data': authority.base64 }),
-    // A file is named here and read by the session, just before the plugin runs.
+    // The session reads this file just before running the plugin.
     ...(authority?.type === 'file' && { 'certificate-authority': authority.path }),
     ...(cluster.proxyUrl && { 'proxy-url': cluster.proxyUrl }),
     ...(cluster.disableCompression && { 'disable-compression': true }),

@@ -1,14 +1,14 @@
 // Kubeconfig scalars keep their source text, because `no` and `0123` are valid names.
 import { listOf } from '#shared/kube/index.ts'
 
-/** Text of a scalar; empty for null, for what is absent and for anything else. */
+/** Returns a scalar as a string, or '' for null, missing and non-scalar values. */
 export function scalarText(value: unknown): string {
   if (typeof value === 'string') return /^(~|null|Null|NULL)$/.test(value) ? '' : value
   if (typeof value === 'number' || typeof value === 'boolean') return String(value)
   return ''
 }
 
-/** A boolean in any spelling of YAML 1.1, which is what kubectl reads. */
+/** Accepts all YAML 1.1 spellings of true, as kubectl does. */
 export function flagOf(value: unknown): boolean {
   return /^(true|yes|on|y)$/i.test(scalarText(value))
 }

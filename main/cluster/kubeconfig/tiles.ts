@@ -5,12 +5,15 @@ import { ownValue } from '#shared/kube/index.ts'
 /** The hue of each `--context-N` token. Two colors of one hue are easy to confuse. */
 const hues = 'blue orange purple green red orange blue purple green red green gray'.split(' ')
 
-/** Sets `initials` and `colour` from all listed contexts, so that opening or closing one changes no other. */
+/**
+ * Assigns initials and colors across all listed contexts, so that opening or closing one does not change the
+ * others.
+ */
 export function withTiles(
   entries: readonly ContextEntry[],
   chosenColors: Readonly<Record<string, number>>,
 ): readonly ContextEntry[] {
-  // Sorted by ID, so that the order of KUBECONFIG does not matter. Snapshots come and go, so they pick last.
+  // Sort by ID so that KUBECONFIG order does not matter. Snapshots are temporary, so they are assigned last.
   const own = entries.filter(({ origin }) => origin === 'kubeconfig').sort((a, b) => (a.id < b.id ? -1 : 1))
   const ordered = [...own, ...entries.filter(({ origin }) => origin !== 'kubeconfig')]
   const optionsOf = new Map(entries.map(entry => [entry, initialsOf(entry)]))
@@ -57,7 +60,7 @@ function unusedColor(name: string, uses: readonly number[]): number {
   return free.find(each => !usedHues.includes(hues[each] ?? '')) ?? free[0] ?? 0
 }
 
-/** The possible letters, best first: PR, P12 and PE for `prod-eu-12`. */
+/** Returns candidate initials, best first: PR, P12 and PE for `prod-eu-12`. */
 function initialsOf({ label, shortName = label }: ContextEntry): readonly string[] {
   // A region or project after the name makes useful letters, but a server or path does not.
   const name = /[/:@.#]/.test(label) ? shortName : label

@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
-/** Work in steps: it yields wherever it can be left for a while. */
+/** A computation that yields wherever it can be paused. */
 export type Steps<Result> = Generator<undefined, Result>
 
-/** Longest that the steps of one turn take, in milliseconds; the last of them may end later. */
+/** Target length of a time slice. The last step can overrun it. */
 const turnMillis = 3
 
-/** Does the steps in turns that leave the event loop to others in between. */
+/** Runs the steps in time slices, yielding to the event loop between slices. */
 export async function inTurns<Result>(steps: Steps<Result>): Promise<Result> {
   for (;;) {
     const end = performance.now() + turnMillis
@@ -18,7 +18,7 @@ export async function inTurns<Result>(steps: Steps<Result>): Promise<Result> {
   }
 }
 
-/** Does the steps in one go. */
+/** Runs all steps synchronously. */
 export function atOnce<Result>(steps: Steps<Result>): Result {
   for (;;) {
     const { done, value } = steps.next()

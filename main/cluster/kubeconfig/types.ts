@@ -3,28 +3,28 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, ContextList } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** What stands in the kubeconfig, still in base64, or the absolute path of its file. */
+/** A certificate or key, as inline base64 or an absolute file path. */
 export type Material =
   | { readonly type: 'data'; readonly base64: string }
   | { readonly type: 'file'; readonly path: string; readonly written: string }
 
 export interface TlsTarget {
   readonly authority?: Material
-  /** Name for SNI and for verification instead of the server's host. */
+  /** Overrides the server's host name for SNI and certificate verification. */
   readonly serverName: string
   readonly insecure: boolean
 }
 
 export interface ExecPlugin {
   readonly apiVersion: string
-  /** As written; a relative path with a slash is already joined to the kubeconfig's folder. */
+  /** A relative path that contains a slash is already resolved against the kubeconfig's folder. */
   readonly command: string
   readonly args: readonly string[]
   readonly env: readonly { readonly name: string; readonly value: string }[]
   readonly installHint: string
   readonly provideClusterInfo: boolean
   readonly interactiveMode: string
-  /** What the plugin is told of the cluster when `provideClusterInfo` is set. */
+  /** Passed to the plugin if `provideClusterInfo` is set. */
   readonly clusterInfo: Readonly<Record<string, unknown>>
 }
 
@@ -48,7 +48,7 @@ export interface ClientCertificate {
   readonly key: Material
 }
 
-/** How requests are signed; the client certificate stands beside it, since both may be given. */
+/** How requests are authenticated. A client certificate is separate because it can be combined with these. */
 export type Authentication =
   | { readonly type: 'none' }
   | { readonly type: 'token'; readonly token: string }
@@ -71,17 +71,17 @@ export interface ImpersonationOverride {
   readonly uid?: string | undefined
 }
 
-/** All it takes to reach a context. Holds credentials: it stays in main and out of the log. */
+/** The connection settings of a context. Contains credentials, so never log it or send it to the renderer. */
 export interface ResolvedContext {
   readonly id: ContextId
   readonly name: string
   /** Path of the kubeconfig file, for errors. */
   readonly source: string
-  /** `cluster "kind-a" of /home/me/.kube/config`, for errors. */
+  /** For error messages, e.g. `cluster "kind-a" in /home/me/.kube/config`. */
   readonly clusterLabel: string
-  /** `user "dev" of /home/me/.kube/config`, for errors. */
+  /** For error messages, e.g. `user "dev" in /home/me/.kube/config`. */
   readonly userLabel: string
-  /** Absolute address with scheme, without a slash at its end; may have a path. */
+  /** An absolute URL without a trailing slash. Can include a path. */
   readonly server: string
   readonly tls: TlsTarget
   readonly proxyUrl: string
@@ -94,29 +94,27 @@ export interface ResolvedContext {
 
 export interface Kubeconfig {
   readonly list: ReadonlyObservable<ContextList>
-  /**
-   * Counts the readings that found a file changed, also where the list is as it was because only
-   * credentials differ.
-   */
+  /** Incremented whenever a file changes, even if only credentials changed and `list` did not. */
   readonly revision: ReadonlyObservable<number>
-  /** The entry as listed, or null. */
   find(id: ContextId): ContextEntry | null
   /**
-   * What it takes to reach a context of a kubeconfig. Reads no other file and contacts nobody.
-   * @throws AppError `gone` for an unknown id, `badConfig` for an entry with a problem or one
-   * whose use of another file's credentials nobody agreed to
+   * Returns a context's connection settings. Performs no I/O.
+   * @throws AppError `gone` for an unknown ID, or `badConfig` if the context is invalid or needs consent
    */
   resolve(id: ContextId): ResolvedContext
   /**
-   * Lists one more file or folder, and remembers it once it could be read.
-   * @throws AppError `badConfig` when it is not there, is neither, or does not answer
+   * Adds a file or folder, and saves its path if it is readable.
+   * @throws AppError `badConfig` if the path is missing, is not a file or folder, or times out
    */
   addPath(path: string): Promise<void>
-  /** Takes an added path off the list again; a pasted file is deleted. */
+  /** Removes an added path. A pasted file is also deleted from disk. */
   removePath(path: string): Promise<void>
-  /** Keeps kubeconfig text as a file of ours and lists it. @throws AppError `invalid` */
+  /**
+   * Saves kubeconfig text in the data folder and loads it.
+   * @throws AppError `invalid`
+   */
   paste(text: string): Promise<void>
-  /** Reads all files again that changed; the list is current then. */
+  /** Reloads changed files. Resolves when the list is up to date. */
   reload(): Promise<void>
   /** The same as `ContextEntry.aliases`, but also for a context that is no longer listed. */
   aliasesOf(id: string): readonly string[]
@@ -125,14 +123,14 @@ export interface Kubeconfig {
   close(): void
 }
 
-/** A file that could be read, or why not; `problem` and entries may both be there. */
+/** The result of parsing a file. It can have both entries and a `problem`. */
 export interface ParsedKubeconfig {
   readonly currentContext: string
   readonly contexts: readonly NamedEntry[]
   readonly clusters: readonly NamedEntry[]
   readonly users: readonly NamedEntry[]
   readonly problem?: AppErrorBody
-  /** False for a file that is no kubeconfig at all, such as a stray file of an added folder. */
+  /** False for unrelated files, such as a stray file in an added folder. */
   readonly isKubeconfig: boolean
 }
 
@@ -140,11 +138,11 @@ export interface ParsedKubeconfig {
 export interface NamedEntry {
   readonly name: string
   readonly fields: unknown
-  /** Line of the file, counted from 1; 0 when unknown. */
+  /** The 1-based line number, or 0 if unknown. */
   readonly line: number
 }
 
-/** A tree of plain values and the line at which each of its mappings begins. */
+/** Parsed YAML with the starting line of each mapping. */
 export interface Tree {
   readonly root: unknown
   readonly lineOf: (mapping: unknown) => number

@@ -12,12 +12,12 @@ import type {
   OidcProvider,
 } from './types.ts'
 
-/** One entry of `users`, read against the folder of the file that holds it. */
+/** A kubeconfig `users` entry, with paths resolved relative to its file. */
 export interface User {
   readonly authentication: Authentication
   readonly clientCertificate?: ClientCertificate
   readonly impersonation?: Impersonation
-  /** Why it cannot be used, as the end of a sentence about it; empty when it can. */
+  /** Why the user is unusable, such as "has an exec plugin without a command". Empty if it is valid. */
   readonly fault: string
 }
 
@@ -41,7 +41,7 @@ export function readUser(entry: NamedEntry, file: string): User {
   }
 }
 
-/** How the user signs in, for the list of contexts. */
+/** Returns the sign-in method shown in the context list. */
 export function signInOf(user: User): SignIn {
   const { authentication } = user
   if (authentication.type === 'exec') return { type: 'exec', command: authentication.plugin.command }
@@ -49,7 +49,7 @@ export function signInOf(user: User): SignIn {
   return { type: user.clientCertificate ? 'clientCertificate' : 'none' }
 }
 
-/** In client-go's order: a token or password stands before a plugin, the file of a token before its text. */
+/** Uses client-go's precedence: token file, token, password, then plugin. */
 function readAuthentication({ name: user, fields }: NamedEntry, file: string): Authentication {
   const folder = path.dirname(file)
   const text = (name: string) => scalarText(at(fields, name))

@@ -3,12 +3,12 @@ import path from 'node:path'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { PatientDisk } from './disk.ts'
 
-/** Editors and tools write in several steps; one reading afterwards is enough. */
+/** Editors and tools write a file in several steps. */
 const settleMillis = 80
 
 /**
- * Watches folders rather than files: a file that is replaced by a rename, or is not there yet,
- * is seen too. For a folder that does not exist, its nearest existing parent is watched.
+ * Watches folders instead of files, to detect files that are created or replaced by a rename. If a folder
+ * does not exist, watches its nearest existing ancestor.
  */
 export class FolderWatcher {
   readonly #watches = new Map<string, FSWatcher>()
@@ -24,7 +24,7 @@ export class FolderWatcher {
     this.#changed = changed
   }
 
-  /** @param names base names that matter by folder; an empty set means that all do */
+  /** @param folders maps each folder to the relevant file names; an empty set means all files */
   async watch(folders: ReadonlyMap<string, ReadonlySet<string>>): Promise<void> {
     const wanted = new Map<string, Set<string>>()
     for (const [folder, names] of folders) {
@@ -57,11 +57,11 @@ export class FolderWatcher {
       const watcher = watch(folder, { persistent: false }, (_event, name) => {
         if (names.size === 0 || name === null || names.has(name)) this.#settle()
       })
-      // The folder itself went away: reading again finds its parent.
+      // The folder may have been deleted. The reload will watch its parent instead.
       watcher.on('error', () => this.#settle())
       this.#watches.set(folder, watcher)
     } catch {
-      // No watch to be had (limits of the system, permissions): the list is as of the last reading.
+      // Watching can fail because of OS limits or permissions. The list then keeps its last state.
     }
   }
 
@@ -74,7 +74,7 @@ export class FolderWatcher {
   }
 }
 
-/** Null where the disk does not answer. */
+/** Returns null if the file system is not responding. */
 async function nearestExisting(folder: string, disk: PatientDisk): Promise<string | null> {
   for (let at = folder; ; at = path.dirname(at)) {
     if ((await disk.look(at))?.isDirectory() || path.dirname(at) === at) return at

@@ -1,9 +1,6 @@
 import type { ErrorCode } from 'yaml'
 
-/**
- * What is wrong with a YAML text, by the parser's code for it. The parser's own messages quote
- * the text, which holds credentials: they are never shown.
- */
+/** Replaces the parser's own messages, which quote the source and could leak credentials. */
 const words: Readonly<Partial<Record<ErrorCode, string>>> = {
   ALIAS_PROPS: 'an alias cannot have an anchor or a tag',
   BAD_ALIAS: 'invalid anchor or alias name, or an alias without an anchor',
@@ -27,7 +24,7 @@ const words: Readonly<Partial<Record<ErrorCode, string>>> = {
   UNEXPECTED_TOKEN: 'unexpected token',
 }
 
-/** The fault in words of ours, without a full stop. */
+/** Returns a message without a trailing period. */
 export function yamlWords(code: ErrorCode): string {
   return words[code] ?? 'invalid YAML'
 }

@@ -6,9 +6,8 @@ interface Options<Value> {
   readonly notify: () => void
   readonly make: () => Value | Promise<Value>
   readonly release: () => void
-  /** Debounce in milliseconds. */
   readonly pause: number
-  /** Compute after every change instead of on `take`. Needed when `make` starts watches. */
+  /** Compute after every change instead of on `take`. Needed when `compute` starts watches. */
   readonly isEager?: boolean
 }
 
@@ -68,7 +67,7 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
     if (!this.#isRunning) this.#options.release()
   }
 
-  /** Returns whether there is anything new to take. */
+  /** Returns true if a new value or error is available. */
   #compute(): boolean {
     if (this.#isClosed || this.#isRunning) return false
     this.#isDue = false

@@ -22,13 +22,13 @@ const stores = factStores<KubeObject>('objects', ({ object }) => {
   }
 })
 
-/** All CRDs without their schemas, which can take a megabyte each. */
+/** Watches all CRDs but drops their schemas, which can be a megabyte each. */
 export class BriefDefinitions extends FollowedKind<KubeObject> {
   constructor(setup: FollowSetup) {
     super(setup, { group, kind, stores })
   }
 
-  /** Sources that answer an unfiltered query for CRDs from this watch. */
+  /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
   apply(sources: Sources): Sources {
     this.look()
     return {
@@ -51,7 +51,7 @@ export class BriefDefinitions extends FollowedKind<KubeObject> {
   }
 }
 
-/** Like `liveView`, but the list of all CRDs has no schemas. */
+/** Like `liveView`, but the unfiltered CRD list omits schemas. */
 export function briefView<Value>(
   setup: LiveViewSetup<Value> & Pick<FollowSetup, 'watches'>,
 ): OpenState<unknown, Value> {

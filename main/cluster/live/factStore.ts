@@ -1,25 +1,22 @@
 import type { Form, Received, ReceivedColumn, StoreKind, WatchStore } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 
-/** States are few; where a cluster makes them up, the rest is kept as it comes. */
+/** There are usually few distinct states. Strings beyond this limit are not interned. */
 const mostWords = 1000
 
-/** Texts of the cells of a row, by the lower-case name of their column; empty where there is none. */
+/** Returns a cell's text by lowercase column name, or '' if there is no such column. */
 export type CellsOf = (column: string) => string
 
-/** Takes from an object the little that is needed; null: nothing is kept of it. */
+/** Extracts the needed fields from an object. Returns null to skip the object. */
 export type ReadFact<Fact> = (item: Received, cell: CellsOf) => Fact | null
 
-/**
- * One small fact for each object of a kind, instead of the objects. A hundred thousand pods are a
- * hundred thousand words here, most of them the same one.
- */
+/** Stores one small value (a fact) per object instead of the whole object, to save memory. */
 export class FactStore<Fact> implements WatchStore {
   readonly #read: ReadFact<Fact>
   readonly #most: number
   readonly #facts = new Map<string, Fact>()
   readonly #counts = new Map<Fact, number>()
-  /** One copy of each word: as parsed, every object would hold its own. */
+  /** Without interning, every parsed object would keep its own copy of a string. */
   readonly #words = new Map<Fact, Fact>()
   readonly #listeners = new Set<(key?: string) => void>()
   #columns: ReadonlyMap<string, number> = new Map()
@@ -35,7 +32,7 @@ export class FactStore<Fact> implements WatchStore {
     return this.#facts.size
   }
 
-  /** Objects left out because there are too many. */
+  /** The number of objects dropped because the store is full. */
   get omitted(): number {
     return this.#left
   }
@@ -44,7 +41,7 @@ export class FactStore<Fact> implements WatchStore {
     return this.#facts
   }
 
-  /** How many objects have an equal fact, for facts that are words. */
+  /** The number of objects with each value. Covers only string facts. */
   get counts(): ReadonlyMap<Fact, number> {
     return this.#counts
   }
@@ -60,7 +57,7 @@ export class FactStore<Fact> implements WatchStore {
   }
 
   begin(): void {
-    // Without facts there is nothing that a list could leave out.
+    // An empty store has no stale keys to remove when the list completes.
     this.#listed = this.#facts.size === 0 ? null : new Set()
     this.#left = 0
   }
@@ -112,7 +109,7 @@ export class FactStore<Fact> implements WatchStore {
     return known ?? word
   }
 
-  /** Only words are counted: other facts are all different. */
+  /** Only strings are counted, because other facts are all distinct objects. */
   #count(fact: Fact, change: number): void {
     if (typeof fact !== 'string') return
     const count = (this.#counts.get(fact) ?? 0) + change
@@ -130,7 +127,7 @@ function cellText(value: unknown): string {
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : ''
 }
 
-/** A kind of store that all who hand it to `watches.share` have in common. */
+/** Creates a store type. Callers that pass the same instance to `watches.share` share one store. */
 export function factStores<Fact>(
   form: Form,
   read: ReadFact<Fact>,

@@ -6,12 +6,11 @@ import { parseApiVersion, type ResourceInfo, resourceKey } from '#shared/kube/in
 import type { FactStore } from './factStore.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
-/** A kind that a view needs. */
 export interface WantedKind<Fact> {
   readonly group: string
   readonly kind: string
   readonly stores: StoreKind<FactStore<Fact>>
-  /** One namespace alone; unset: all that may be read. */
+  /** If unset, watches all readable namespaces. */
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -30,7 +29,10 @@ interface Share<Fact> {
   release(): void
 }
 
-/** Watches one kind once discovery serves it, by namespace if the cluster-wide list is forbidden. */
+/**
+ * Watches a kind once it appears in discovery. Falls back to per-namespace watches if the cluster-wide list
+ * is forbidden.
+ */
 export class FollowedKind<Fact> {
   readonly #setup: FollowSetup
   readonly #wanted: WantedKind<Fact>
@@ -44,7 +46,7 @@ export class FollowedKind<Fact> {
     this.look()
   }
 
-  /** Discovery changed: the kind may have come, gone, or changed its version. */
+  /** Call after discovery changes. Restarts the watch if the kind was added, removed or changed version. */
   look(): void {
     const { api } = this.#setup
     const info = api.findKind(this.#wanted.group, this.#wanted.kind)
@@ -58,13 +60,13 @@ export class FollowedKind<Fact> {
     this.#fallback?.update(this.#main.shared.phase.get())
   }
 
-  /** The stores that hold something: one, or those of the namespaces that may be read. */
+  /** The main store, or one store per readable namespace while falling back. */
   get stores(): readonly FactStore<Fact>[] {
     const shares = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
     return shares.map(({ shared }) => shared.store)
   }
 
-  /** True while a namespace that stands in for a forbidden cluster-wide list is still loading. */
+  /** True while any per-namespace fallback watch is loading. */
   get isFallbackLoading(): boolean {
     return this.#fallbacks.some(
       ({ shared }) => stateOf(shared.phase.get(), shared.isSynced).state === 'loading',
@@ -79,7 +81,7 @@ export class FollowedKind<Fact> {
     return this.stores.reduce((sum, { size }) => sum + size, 0)
   }
 
-  /** How many objects there are of each fact, for facts that are words. */
+  /** The number of objects with each value. Covers only string facts. */
   get counts(): ReadonlyMap<Fact, number> {
     const [first, ...others] = this.stores
     const sum = new Map(first?.counts)

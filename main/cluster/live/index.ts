@@ -1,7 +1,7 @@
 /**
- * Live queries for any domain. `liveView` watches whatever a function reads and publishes its result.
- * For large kinds, `FollowedKind` keeps one small fact per object instead of the object. Both can fall
- * back to the readable namespaces when a cluster-wide list is forbidden.
+ * Live queries. `liveView` watches everything that a function reads and publishes its result. For large
+ * kinds, `KindWatch` stores one small value per object. Both can fall back to the readable namespaces if a
+ * cluster-wide list is forbidden.
  */
 export { ComputedState } from './computedState.ts'
 export { BriefDefinitions, briefView } from './definitions.ts'

@@ -1,15 +1,12 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
 import { apiVersionOf, type Known, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
 
-/**
- * The objects of one watch as a view knows them. What did not change stays the same object, and the list
- * of all is only made for whoever asks for it.
- */
+/** A view of one watch's objects. Unchanged objects keep their identity, and the array is built lazily. */
 export class ListedObjects {
   readonly #watch: ObjectWatch
   readonly #kind: string
   readonly #apiVersion: string
-  /** Objects that came without their kind, by the object that came. */
+  /** Copies with `kind` and `apiVersion` filled in, keyed by the original object. */
   readonly #typed = new WeakMap<KubeObject, KubeObject>()
   #known: Known | null = null
   #staleSince: number | null = null
@@ -21,7 +18,7 @@ export class ListedObjects {
     this.#apiVersion = apiVersionOf(info)
   }
 
-  /** What is known now: the same value as before as long as nothing changed. */
+  /** Returns the current result. The same instance is returned until something changes. */
   known(staleSince: number | null): Known {
     const { changes } = this.#watch
     const isSame =
@@ -36,7 +33,6 @@ export class ListedObjects {
     return this.#known
   }
 
-  /** How many there are now. */
   get size(): number {
     return this.#watch.objects.size
   }
@@ -45,12 +41,11 @@ export class ListedObjects {
     return this.#version
   }
 
-  /** Keys that changed since a version, of those that are known; null: any may have. */
+  /** Returns the keys that changed since `version`, or null if any key may have changed. */
   changedSince(version: number): ReadonlySet<string> | null {
     return this.#watch.changes?.since(version) ?? null
   }
 
-  /** The object under a key, as it is now. */
   at(key: string): KubeObject | undefined {
     const object = this.#watch.objects.get(key)
     return object === undefined ? undefined : this.#complete(object)
@@ -85,7 +80,7 @@ export class ListedObjects {
 
 const sources = new WeakMap<Known, ListedObjects>()
 
-/** Where what is known comes from, which tells what changed of it; null where that is not told. */
+/** Returns the list that produced a result, for change tracking, or null if there is none. */
 export function sourceOf(known: Known): ListedObjects | null {
   return sources.get(known) ?? null
 }

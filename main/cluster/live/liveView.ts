@@ -7,10 +7,10 @@ import { type Known, parseApiVersion, type ResourceInfo } from '#shared/kube/ind
 import { ComputedState } from './computedState.ts'
 import { type Wanted, WatchSet } from './watchSet.ts'
 
-/** What a view reads from: discovery and the watches it asks for. */
+/** The data available to a live view: discovery and on-demand watches. */
 export interface Sources {
   readonly served: Served
-  /** The preferred version of a kind; not served, or loading while discovery is not read. */
+  /** Reads the preferred version of a kind. The result is `loading` until discovery completes. */
   readKind(group: string, kind: string, options?: Omit<Wanted, 'info'>): Known
   read(wanted: Wanted): Known
   readonly now: number
@@ -27,13 +27,12 @@ export interface LiveViewSetup<Value> {
   readonly notify: () => void
   /** Everything that this function reads is watched. */
   readonly compute: (sources: Sources) => Value | Promise<Value>
-  /** Debounce in milliseconds. */
   readonly gather?: number
   /** Subscribes to inputs other than watches. Returns the unsubscribe function. */
   readonly attach?: (changed: () => void) => () => void
 }
 
-/** A value computed from watched objects, recomputed when they change, sent when it differs. */
+/** Computes a value from watched objects. Recomputes it when they change, and emits it if it differs. */
 export function liveView<Value>(setup: LiveViewSetup<Value>): OpenState<unknown, Value> {
   const { api, clock, notify } = setup
   const changed = (): void => state.changed()
@@ -67,7 +66,7 @@ export function liveView<Value>(setup: LiveViewSetup<Value>): OpenState<unknown,
   return { take: () => state.take(), update: () => undefined, close: () => state.close() }
 }
 
-/** What can be read now; whatever is read is watched by the set. */
+/** Creates `Sources` that register every read with `watchSet`. */
 export function sourcesOf(api: ApiClient, set: WatchSet, now: number): Sources {
   const discovery = api.discovery.get()
   const failedGroups = new Set(discovery.failures.map(each => parseApiVersion(each.groupVersion).group))

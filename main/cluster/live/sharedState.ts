@@ -9,7 +9,7 @@ interface Share<Update, Value> {
   latest: Value | undefined
 }
 
-/** Runs a stream once for each context, so that all subscribers see the same value. It ends with the last one. */
+/** Shares one stream per context among all subscribers. Closes it when the last subscriber leaves. */
 export function sharedState<Update, Value>(open: OpenFor<Update, Value>): OpenFor<Update, Value> {
   const shares = new WeakMap<ApiClient, Share<Update, Value>>()
   const start = (api: ApiClient): Share<Update, Value> => {

@@ -5,7 +5,6 @@ import { itemsOf, type Known, type ResourceInfo, resourceKey } from '#shared/kub
 import { ListedObjects } from './listedObjects.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
-/** A live query. */
 export interface Wanted {
   readonly info: ResourceInfo
   /** Empty for all namespaces or a cluster-scoped kind. */
@@ -24,7 +23,7 @@ interface Entry {
   release(): void
 }
 
-/** The watches of one view. Each computation calls `read`, then `settle` releases the unused watches. */
+/** The watches of one view. Each computation calls `read` as needed, then `releaseUnused`. */
 export class WatchSet {
   readonly #api: ApiClient
   readonly #watches: Pick<Watches, 'objects'>

@@ -8,33 +8,33 @@ import type { ChannelEnd, ChannelSocket } from './types.ts'
 export interface ChannelOptions {
   readonly protocol: string
   readonly clock: Clock
-  /** Ends the channel at once, with an AppError as its reason. */
+  /** Aborts the channel immediately. The abort reason is an AppError. */
   readonly ended: AbortSignal
-  /** Makes the error of a connection that was lost. */
+  /** Converts a connection failure to an AppError. */
   readonly failure: (error: unknown) => AppError
-  /** Whether the server answers elsewhere, asked where silence alone says nothing. */
+  /** Checks the server with a separate request. Used when missed pings are inconclusive. */
   readonly isServerThere: () => Promise<boolean>
   readonly received: (bytes: number) => void
-  /** Called once, when the channel is over. */
+  /** Called once when the channel closes. */
   readonly finished: (error: AppErrorBody | undefined) => void
 }
 
-/** Messages of servers are some 32 KB; what is far above is no channel of Kubernetes. */
+/** Kubernetes sends messages of about 32 KB, so anything near this limit is invalid. */
 const largestMessage = 16 * 1024 * 1024
-/** So much may have come before somebody asks for it; then the connection is paused. */
+/** The socket is paused once this many bytes are buffered and unread. */
 const readAheadBytes = 256 * 1024
 const pingMillis = 4000
-/** Pings in a row without a byte in answer: after 12 to 16 seconds a connection counts as dead. */
+/** The connection is considered dead after this many unanswered pings, or 12 to 16 seconds. */
 const mostMissed = 3
 /**
- * A server that hands input on to a process that reads none stops reading, pings too. The input of a
- * terminal holds some 4 KB, so silence is no proof after more than that was sent.
+ * If the remote process stops reading stdin, the server stops reading too, including pings. A terminal
+ * buffers about 4 KB, so missed pings are inconclusive once more than that was sent.
  */
 const provingBytes = 4096
-/** Time for the other side to say goodbye. */
+/** How long to wait for the server to complete the close handshake. */
 const goodbyeMillis = 2000
 
-/** A WebSocket as a client, over a connection whose handshake is done. */
+/** A WebSocket client on a socket that has completed the upgrade handshake. */
 export class Channel implements ChannelSocket {
   readonly protocol: string
   readonly messages: AsyncIterable<Uint8Array>
@@ -151,14 +151,16 @@ export class Channel implements ChannelSocket {
     this.#socket.resume()
   }
 
-  /** Counts beats, not time: after a stand-still of this program the answer still lies unread. */
+  /**
+   * Counts intervals instead of elapsed time, because a pong may still be unread after this process stalls.
+   */
   #beat(): void {
     this.#timer = this.#options.clock.after(pingMillis, () => this.#beat())
     const isSilent = !this.#hasHeard && !this.#socket.isPaused()
     this.#missed = isSilent ? this.#missed + 1 : 0
     this.#hasHeard = false
     if (this.#missed >= mostMissed) void this.#doubt()
-    // Behind bytes that nobody takes a ping would only wait.
+    // A ping would only queue behind unsent data.
     if (!this.#isOver && this.#socket.writableLength === 0) this.#sender.ping(new Uint8Array(), true)
   }
 
@@ -174,7 +176,7 @@ export class Channel implements ChannelSocket {
   #sayGoodbye(code: number | undefined): void {
     this.#sender.close(code, '', true)
     this.#socket.end()
-    // What still comes is of no interest, but the other side's end is.
+    // Discard incoming data so that the socket can see the server's close.
     this.#socket.resume()
     const { clock } = this.#options
     const cut = clock.after(goodbyeMillis, () => this.#socket.destroy())

@@ -13,12 +13,15 @@ interface ChannelsOptions {
   readonly settings: SettingsStore
   readonly recorder: Recorder | undefined
   readonly isProtected: () => boolean
-  /** What a refusal says to the user. */
+  /** Converts a rejected upgrade to a user-facing error. */
   readonly refusal: (error: AppError, way: Way) => AppError
   readonly isServerThere: () => Promise<boolean>
 }
 
-/** Opens the channels of a session and ends them: with it, with its target, and when its context is protected. */
+/**
+ * Opens a session's WebSocket channels. Closes them when the session closes, or the context changes or
+ * becomes read-only.
+ */
 export class Channels {
   readonly #options: ChannelsOptions
   readonly #unsubscribe: Unsubscribe
@@ -36,7 +39,7 @@ export class Channels {
     const { recorder, isProtected, ...rest } = this.#options
     refuseChannels(request, isProtected())
     const { context, path } = { ...request, context: rest.context }
-    // What a shell runs is the business of nobody but the cluster.
+    // Do not record the command, which may be sensitive.
     const query = Object.fromEntries(request.query.filter(([name]) => name !== 'command'))
     const recording = recorder?.begin({ context, method: 'GET', path, query, isStream: true })
     return connect(request, { ...rest, link, recording, ended: this.#ending.signal })

@@ -1,4 +1,3 @@
-/** WebSockets of a session: how they are opened, what comes and goes, and how they end. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -25,7 +24,7 @@ let settings: SettingsStore
 let server: TestServer
 let session: OpenedSession
 let clock: TestClock
-/** Connections that the session keeps for its requests. */
+/** The number of pooled connections before any channel opens. */
 let idle: number
 
 beforeEach(async () => {
@@ -68,7 +67,7 @@ async function read(channel: ChannelSocket, count: number): Promise<readonly str
   return texts
 }
 
-/** A session of another kind than that of every test. */
+/** Replaces the default session with a custom one. */
 async function reopen(...given: Parameters<typeof contextTo>): Promise<void> {
   session.close()
   session = openTo(contextTo(...given), { settings, clock })
@@ -132,7 +131,7 @@ describe('opening', () => {
   })
 
   it('is given up when the caller goes, and leaves no connection', async () => {
-    server.answer = seen => seen.url.includes('exec') // it never answers
+    server.answer = seen => seen.url.includes('exec') // Never respond.
     const leaving = new AbortController()
     const opening = failure(session.connect({ ...exec, signal: leaving.signal }))
     await expect.poll(() => server.to(exec.path)).toHaveLength(1)
@@ -188,7 +187,7 @@ describe('opening', () => {
 
   it.each(['signal', 'session'] as const)(
     'a server that never greets does not hold up the end of the %s',
-    // Well before the time in which a connection must be there.
+    // Shorter than the connect timeout.
     { timeout: 9000 },
     async by => {
       const sockets: Socket[] = []
@@ -333,7 +332,7 @@ describe('an open channel', () => {
   })
 })
 
-/** The value once it no longer changes for some rounds. */
+/** Polls until the value stops changing. */
 async function settled(value: () => number): Promise<number> {
   for (let same = 0, before = -1; ; ) {
     await new Promise(resolve => setTimeout(resolve, 20))

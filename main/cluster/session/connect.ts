@@ -14,17 +14,17 @@ export interface ConnectOptions {
   readonly context: string
   readonly link: Link
   readonly clock: Clock
-  /** Ends the handshake and the channel, with an AppError as its reason. */
+  /** Aborts the handshake and the channel. The abort reason is an AppError. */
   readonly ended: AbortSignal
   readonly recording: RequestRecording | undefined
-  /** What a refusal says to the user. */
+  /** Converts a rejected upgrade to a user-facing error. */
   readonly refusal: (error: AppError, way: Way) => AppError
   readonly isServerThere: () => Promise<boolean>
 }
 
 /**
- * Opens a WebSocket over a link; a 401 renews the credentials once and asks again. Nothing else is
- * repeated: what was asked for may run already.
+ * Opens a WebSocket. After a 401, renews the credentials and retries once. Other failures are not retried,
+ * because the command may already be running.
  * @throws AppError
  */
 export async function connect(request: ChannelRequest, options: ConnectOptions): Promise<ChannelSocket> {

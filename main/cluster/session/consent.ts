@@ -1,19 +1,19 @@
 import type { ApiRequest, Consent } from './types.ts'
 
-/** The request that a user saw and agreed to, and nothing else. */
+/** The parts of a request that the user's consent covers. */
 export type ConsentedRequest = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
 
 interface Given {
   readonly content: string
-  /** The one request that used it; a second one is refused. */
+  /** The request that used this consent. Any other request is rejected. */
   request: ApiRequest | null
 }
 
 const given = new WeakMap<Consent, Given>()
 
 /**
- * Records that a user agreed to a write, after seeing it. Good for one request that equals it to the byte.
- * @param purpose in words, e.g. `create the pod that looks into node x`
+ * Records the user's approval of a write. Valid for a single, byte-identical request.
+ * @param purpose a description, e.g. `create a debug Pod on node x`
  */
 export function consentTo(request: ConsentedRequest, purpose: string): Consent {
   const consent = Object.freeze({ purpose })
@@ -21,7 +21,7 @@ export function consentTo(request: ConsentedRequest, purpose: string): Consent {
   return consent
 }
 
-/** Whether the user agreed to this very request. From then on the consent belongs to it. */
+/** Whether the user approved exactly this request. If so, binds the consent to it. */
 export function isConsented(request: ApiRequest): boolean {
   const found = request.consent === undefined ? undefined : given.get(request.consent)
   if (found === undefined || found.content !== contentOf(request)) return false

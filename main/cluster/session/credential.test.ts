@@ -47,7 +47,7 @@ function open(more: Partial<ResolvedContext>, options: Options = {}): OpenedSess
 const sent = () => server.seen.map(({ headers }) => headers.authorization)
 const get = async (session: OpenedSession) => (await session.request(reading('/version'))).text()
 
-/** Only these tokens are let in. */
+/** Responds with 401 to all other tokens. */
 function acceptOnly(...tokens: readonly string[]): void {
   server.answer = ({ headers }, response) =>
     !tokens.some(accepted => headers.authorization === `Bearer ${accepted}`) &&
@@ -306,7 +306,7 @@ test('closing a session stops the plugin it waits for', async () => {
   await expect.poll(() => isRunning(pid)).toBe(false)
 })
 
-/** A process that ended but was not waited for yet counts as ended. */
+/** Zombie processes count as exited. */
 function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0)

@@ -28,7 +28,7 @@ export function createCredential(context: ResolvedContext, options: CredentialOp
   }
 }
 
-/** No credentials at all: for a socket of our own. */
+/** Used for the in-memory API server's socket. */
 export const noCredential: Credential = fixed('')
 
 function fixed(authorization: string): Credential {
@@ -41,7 +41,7 @@ function fixed(authorization: string): Credential {
   }
 }
 
-/** Mounted tokens are rewritten while they are in use; client-go reads them once a minute. */
+/** Projected tokens are rotated in place. client-go rereads them every minute. */
 const rereadMillis = 30_000
 
 class TokenFile implements Credential {
@@ -77,7 +77,7 @@ class TokenFile implements Credential {
     this.#grant = null
   }
 
-  /** A file that cannot be read for a moment leaves the last token in use. */
+  /** Keeps the last token if the file is temporarily unreadable. */
   async #read(): Promise<Grant> {
     try {
       const token = (await readFile(this.#file, 'utf8')).trim()

@@ -13,14 +13,14 @@ import { readMaterial } from './tls.ts'
 export interface ExecOptions {
   readonly clock: Clock
   readonly env: Environment
-  /** PATH to search when the plugin is not on that of `env`. */
+  /** The fallback PATH, used if the plugin is not found on `env.PATH`. */
   readonly pluginPath: () => Promise<string>
   readonly signIns: SignIns
   /** Called when a run fails, even if every request has stopped waiting for it. */
   readonly onSignInFailure?: (error: AppError) => void
 }
 
-/** Renewed this long before it expires, so that no request leaves with a token about to die. */
+/** Renew early so that a token does not expire while a request is in flight. */
 const expiryMarginMillis = 10_000
 
 interface Held extends Grant {
@@ -29,8 +29,8 @@ interface Held extends Grant {
 }
 
 /**
- * Credentials of an exec plugin (client.authentication.k8s.io v1 and v1beta1). One run at a time,
- * shared by all who wait; none before the first request of an opened context.
+ * Gets credentials from an exec plugin (client.authentication.k8s.io v1 or v1beta1). The plugin first runs on
+ * demand, and concurrent requests share one run.
  */
 export class ExecCredential implements Credential {
   readonly #context: ResolvedContext
@@ -54,7 +54,7 @@ export class ExecCredential implements Credential {
   }
 
   async renew(refused: Grant): Promise<boolean> {
-    // Another request may have renewed meanwhile: then its outcome is the newer one.
+    // Another request may already have renewed the credential.
     if (this.#running === null && this.#held !== null && this.#held !== refused) return true
     await this.#run()
     return true
@@ -172,7 +172,7 @@ export class ExecCredential implements Credential {
   }
 }
 
-/** The credential that a plugin printed, or the reason it is invalid. */
+/** Returns the credential, or a string that explains why the output is invalid. */
 function parseExecCredential(stdout: string, apiVersion: string, now: number): Held | string {
   if (stdout.trim() === '') return 'the output is empty'
   const printed = parseOutput(stdout)

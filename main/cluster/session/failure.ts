@@ -1,14 +1,14 @@
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
 
-/** Where a request was going, for errors. */
+/** Describes a request's target in error messages. */
 export interface Destination {
   readonly context: string
-  /** Address of the server, or of the socket. */
+  /** The server URL or socket description. */
   readonly server: string
   readonly proxyUrl: string
-  /** `cluster "kind-a" of /home/me/.kube/config`. */
+  /** For example, `cluster "kind-a" in /home/me/.kube/config`. */
   readonly clusterLabel: string
-  /** tls-server-name of the cluster; empty when its host is verified. */
+  /** The cluster's `tls-server-name`, or '' if unset. */
   readonly tlsServerName: string
 }
 
@@ -17,8 +17,8 @@ const localNetworkAdvice =
   'For a local address, allow Gatehouse or your terminal in System Settings › Privacy & Security › Local Network.'
 
 /**
- * Says in words why no answer came: name resolution, connection, TLS, time, proxy.
- * @param purpose what was asked for, e.g. `list pods`
+ * Converts a DNS, connection, TLS, timeout or proxy failure to a user-facing error.
+ * @param purpose the operation, e.g. `list pods`
  */
 export function networkFailure(
   error: unknown,
@@ -40,12 +40,12 @@ export function networkFailure(
   return new AppError(body, { cause: error })
 }
 
-/** Failures of a connection that was reused or closed by the server: a read may be repeated at once. */
+/** Whether the connection was reset or closed, in which case a read can be retried immediately. */
 export function isConnectionLost(error: unknown): boolean {
   return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(rootOf(error).code)
 }
 
-/** The innermost error that has a code: the one that says what happened. */
+/** Returns the innermost error in the cause chain that has a code. */
 function rootOf(error: unknown): { readonly code: string; readonly text: string } {
   let found = { code: '', text: errorMessage(error) }
   let at: unknown = error

@@ -1,15 +1,15 @@
 import type { ConnectionFigures } from '#shared/ipc/index.ts'
 
-/** Enough for a median that follows the network, few enough to sort at every look. */
+/** Small enough to track recent latency and to sort on every read. */
 const remembered = 50
 
-/** Counts what is under way and how long answers took. */
+/** Tracks in-flight requests and response latency. */
 export class RequestFigures {
   #watches = 0
   #requests = 0
   readonly #millis: number[] = []
 
-  /** Counts a request until the result is called, once or more. */
+  /** Counts a request as in flight until the returned function is called. Repeated calls are ignored. */
   begin(isWatch: boolean): () => void {
     let isUnderWay = true
     if (isWatch) this.#watches++
@@ -22,7 +22,7 @@ export class RequestFigures {
     }
   }
 
-  /** @param millis time from sending a request to the head of its answer */
+  /** @param latencyMs time from sending the request to receiving the response headers */
   answered(millis: number): void {
     this.#millis.push(millis)
     if (this.#millis.length > remembered) this.#millis.shift()

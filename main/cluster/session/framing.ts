@@ -1,7 +1,9 @@
 import type { Duplex, Writable } from 'node:stream'
 
 declare module 'ws' {
-  /** Takes the bytes of a connection apart: `message`, `ping`, `pong`, `conclude`. Undocumented, but exported. */
+  /**
+   * Parses WebSocket frames and emits `message`, `ping`, `pong` and `conclude`. Exported but undocumented.
+   */
   export class Receiver extends Writable {
     constructor(options: {
       readonly isServer?: boolean
@@ -12,7 +14,7 @@ declare module 'ws' {
     })
   }
 
-  /** Puts messages into frames and writes them to the connection in order. */
+  /** Frames messages and writes them to the socket in order. */
   export class Sender {
     constructor(socket: Duplex)
     send(

@@ -1,23 +1,23 @@
 import type { CertificatePair } from './tls.ts'
 
-/** What signs requests at this moment. */
+/** The credentials currently used to authenticate requests. */
 export interface Grant {
-  /** Value of the Authorization header; empty for none. */
+  /** The Authorization header value, or '' for none. */
   readonly authorization: string
-  /** Client certificate that an exec plugin gave; null when it gave none. */
+  /** The client certificate returned by an exec plugin, if any. */
   readonly certificate: CertificatePair | null
 }
 
-/** The source of grants of one session. */
+/** Provides and renews a session's credentials. */
 export interface Credential {
-  /** @throws AppError `loginNeeded` or `badConfig` when no grant can be had */
+  /** @throws AppError `loginNeeded` or `badConfig` if credentials are unavailable */
   grant(): Promise<Grant>
   /**
-   * Called when the server refused a grant: gets a new one, at once, whatever the old one says
-   * of its expiry. False when there is nothing newer.
+   * Renews a grant that the server rejected, even if it has not expired. Returns false if there is no newer
+   * one.
    */
   renew(refused: Grant): Promise<boolean>
-  /** True when another grant is to be had without running or asking anybody. */
+  /** Whether new credentials are available without running a plugin or prompting the user. */
   hasChanged(refused: Grant | null): Promise<boolean>
   close(): void
 }

@@ -8,23 +8,22 @@ import type { ChannelRequest } from './types.ts'
 
 type AnswerHeaders = Dispatcher.ResponseData['headers']
 
-/** How a server answered the wish for a WebSocket. */
 export interface HandshakeAnswer {
   readonly status: number
   readonly headers: AnswerHeaders
-  /** The connection; null where the server answered anything else than 101. */
+  /** The upgraded socket, or null if the status is not 101. */
   readonly socket: Duplex | null
-  /** Text of an answer that is no 101; cut where it gets absurdly long. */
+  /** The body of a non-101 response, truncated if very long. */
   readonly text: string
 }
 
-/** A channel must be accepted within this time: a server asks the node first. */
+/** Allows time for the API server to connect to the kubelet first. */
 const headersMillis = 30_000
 const maximumErrorBytes = 200_000
 
 /**
- * Asks a server for a WebSocket over a way. Resolves whatever the answer is.
- * @throws what undici throws when no answer came, and the reason of the signal as soon as it aborts
+ * Sends a WebSocket upgrade request. Resolves for any HTTP status.
+ * @throws the undici error if there is no response, or the signal's reason if it aborts
  */
 export async function handshake(
   way: Way,
@@ -43,7 +42,7 @@ export async function handshake(
   }
 }
 
-/** The same, but for a signal that is heard only once there is a connection, as undici has it. */
+/** undici can abort a request only after connecting, so `handshake` also races against the signal. */
 function dispatched(way: Way, request: ChannelRequest, signal: AbortSignal): Promise<HandshakeAnswer> {
   const { promise, resolve, reject } = Promise.withResolvers<HandshakeAnswer>()
   const key = randomBytes(16).toString('base64')

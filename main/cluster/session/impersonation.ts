@@ -2,7 +2,7 @@ import type { Impersonation } from '#main/cluster/kubeconfig/index.ts'
 
 type Headers = Readonly<Record<string, string | readonly string[]>>
 
-/** Headers of an impersonation; keys of extra fields are percent-encoded as the API asks. */
+/** Builds the Impersonate-* headers. The API requires extra keys to be percent-encoded. */
 export function impersonationHeaders(impersonation: Impersonation | undefined): Headers {
   if (impersonation === undefined) return {}
   const { user, uid, groups, extra } = impersonation
@@ -18,7 +18,7 @@ export function impersonationHeaders(impersonation: Impersonation | undefined): 
   }
 }
 
-/** Headers carry bytes; names of people need not be ASCII, and the server reads UTF-8. */
+/** Header values are sent as Latin-1, but the API server decodes them as UTF-8. */
 function headerText(text: string): string {
   return Buffer.from(text, 'utf8').toString('latin1')
 }

@@ -1,6 +1,6 @@
 /**
- * One open context: its HTTP client, its authentication (certificates, tokens, exec plugins,
- * OIDC, impersonation) and its health, with the reason in words when it is not well.
+ * The session of an open context: its HTTP client, connection state and authentication (certificates, tokens,
+ * exec plugins, OIDC and impersonation).
  */
 export { type ConsentedRequest, consentTo } from './consent.ts'
 export { createPluginPath, launcherEnvironment } from './loginShell.ts'

@@ -1,4 +1,4 @@
-/** How a session lives through servers that put off, fail, fall silent, and certificates that end. */
+/** Session behavior under throttling, server errors, lost connections and certificate expiry. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -56,7 +56,7 @@ const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
-/** Answers `times` requests to /x with a status, and the others well. */
+/** Responds to the first `times` requests for /x with `status`, and to later ones with 200. */
 function answerWith(server: TestServer, times: number, status: number, headers: Record<string, string>) {
   let left = times
   server.answer = ({ url }, response) => {
@@ -67,7 +67,7 @@ function answerWith(server: TestServer, times: number, status: number, headers: 
 
 test.each([
   ['seconds', () => '2', 2000, 3000],
-  // Whole seconds: up to one less than was meant, and the way of the answer.
+  // Allow for truncation to whole seconds and for response latency.
   ['a date', () => new Date(Date.now() + 8000).toUTCString(), 4000, 8000],
 ])(
   'a read that is put off with %s is repeated when the server said, not before',
@@ -203,7 +203,7 @@ test('the word of the system and the jump of the clock are one wake', async () =
   for (let count = 0; count < 5; count++) session.wake()
   expect(session.wakeups.get()).toBe(wakeups + 1)
   await expect.poll(() => server.connections).toBeGreaterThan(connections)
-  // The version and the user are asked for again, on as many new connections at most.
+  // The version and user requests open at most one connection each.
   await new Promise(resolve => setTimeout(resolve, 100))
   expect(server.connections).toBeLessThanOrEqual(connections + 2)
 })

@@ -9,13 +9,13 @@ import { type CertificatePair, loadTls, type TlsNotes } from './tls.ts'
 import { createTransport, type TransportTarget } from './transport.ts'
 import type { SessionTarget } from './types.ts'
 
-/** All that one attempt at a request needs. */
+/** The transport, base URL and credentials for one request attempt. */
 export interface Way {
   readonly dispatcher: Dispatcher
-  /** For WebSockets: each takes a new connection, since a reused one may be dead without a sign. */
+  /** Opens a new connection for each WebSocket, because a pooled one may have died silently. */
   readonly channels: Dispatcher
   readonly origin: string
-  /** Path of the server's address, put before that of each request. */
+  /** The path prefix from the server URL. */
   readonly basePath: string
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly mayCompress: boolean
@@ -23,8 +23,8 @@ export interface Way {
 }
 
 /**
- * The pool of channels is let go when others take its place: it keeps nothing, and its WebSockets go on.
- * A shell outlives a sleep of the machine where its connection does, and dead ones are noticed.
+ * The `channels` pool has no idle connections, so it is dropped without closing when replaced. Its WebSockets
+ * can survive a system sleep, and their heartbeats detect dead ones.
  */
 interface Pools {
   readonly requests: Dispatcher
@@ -33,23 +33,22 @@ interface Pools {
 
 type LinkOptions = CredentialOptions & TlsNotes
 
-/** Address of requests over a socket; nobody resolves it. */
+/** Placeholder origin for socket requests. It is never resolved. */
 const socketOrigin = 'http://localhost'
 
-/** Certificates are rotated while they are in use; their files are read again this often. */
+/** Certificate files can be rotated while in use. */
 const rereadMillis = 30_000
 
 /**
- * The connections to one target: one pool for one set of credentials. When certificates change,
- * new requests take a new pool and the old one ends with its last stream.
+ * Manages the connection pools for one target. When certificates change, new requests use a new pool and the
+ * old pool closes after its last stream.
  */
 export class Link {
   readonly destination: Destination
-  /** When the client certificate in use expires; null without one. */
+  /** Null if there is no client certificate. */
   clientUntil: Date | null = null
   readonly #notes: TlsNotes
   readonly #secret: LinkOptions['secret']
-  /** The grant whose credentials were told last. */
   #told: Grant | null = null
   readonly #target: SessionTarget
   readonly #clock: Clock
@@ -80,7 +79,7 @@ export class Link {
     }
   }
 
-  /** @throws AppError when credentials or certificates cannot be had */
+  /** @throws AppError if credentials or certificates cannot be loaded */
   async open(): Promise<Way> {
     if (this.#target.type === 'socket') await this.#target.ready?.()
     const grant = await this.#credential.grant()
@@ -105,7 +104,7 @@ export class Link {
     }
   }
 
-  /** After a refusal: gets newer credentials; false when there are none. */
+  /** Renews rejected credentials. Returns false if there are no newer ones. */
   async renew(refused: Grant): Promise<boolean> {
     const before = this.#fingerprint
     const isRenewed = await this.#credential.renew(refused)
@@ -115,7 +114,7 @@ export class Link {
     return isRenewed || this.#fingerprint !== before
   }
 
-  /** True when other credentials than the refused ones can be had without asking anybody. */
+  /** Whether new credentials are available without running a plugin or prompting the user. */
   async hasChanged(refused: Grant | null): Promise<boolean> {
     const before = this.#fingerprint
     if (this.#usesFiles && refused !== null) {
@@ -126,8 +125,8 @@ export class Link {
   }
 
   /**
-   * New requests take new connections from now on. Call the result to end the old ones with all
-   * their streams, once the new ones are known to work.
+   * Moves new requests to new connections. Returns a function that destroys the old connections and their
+   * streams, to be called once the new ones have been tested.
    */
   replaceConnections(): () => void {
     const old = this.#pool?.requests ?? null
@@ -142,7 +141,7 @@ export class Link {
     }
   }
 
-  /** What must not get into a log: the credentials as they are sent now. */
+  /** Registers the current credentials for redaction in logs. */
   #tell(grant: Grant): void {
     if (grant === this.#told) return
     this.#told = grant

@@ -7,8 +7,8 @@ const timeoutMs = 4000
 const marker = '__gatehouse_env__'
 
 /**
- * Variables that an app started from the Dock or a launcher is missing. Empty when the app was
- * started from a terminal, whose environment is the one kubectl would get. Null if the shell failed.
+ * Reads the login shell's environment for an app started from the Dock or a launcher. Returns no variables if
+ * started from a terminal, and null if the shell fails.
  */
 export async function launcherEnvironment(
   env: Environment,
@@ -20,7 +20,10 @@ export async function launcherEnvironment(
   return isFromTerminal ? {} : readLoginShell(env, platform, clock)
 }
 
-/** Fallback PATH for plugins that are not on our own: ours, then the login shell's. Runs the shell once. */
+/**
+ * Builds the fallback PATH for exec plugins from the process's PATH and the login shell's. Runs the shell
+ * once.
+ */
 export function createPluginPath(env: Environment, clock: Clock): () => Promise<string> {
   let login: Promise<Environment | null> | undefined
   return async () => {

@@ -13,8 +13,8 @@ import { type IssuerOptions, OidcIssuer } from './oidcIssuer.ts'
 const expiryMarginMs = 10_000
 
 /**
- * Refresh results whose save failed, by file and user. The next attempt of any context saves them instead of
- * reusing the spent token.
+ * Refreshed tokens that could not be saved, keyed by file and user. The next attempt saves these instead of
+ * reusing the consumed refresh token.
  */
 const unsaved = new Map<string, { readonly spent: string; readonly tokens: OidcTokens }>()
 
@@ -25,8 +25,8 @@ export interface OidcOptions extends IssuerOptions {
 }
 
 /**
- * The `oidc` auth-provider. Many issuers accept a refresh token only once, and kubectl shares it
- * with us, so every refresh starts from the kubeconfig file and saves its result there.
+ * The `oidc` auth-provider. Refresh tokens are often single-use and shared with kubectl, so every refresh
+ * reads from and writes to the kubeconfig file.
  */
 export class OidcCredential implements Credential {
   readonly #provider: OidcProvider

@@ -15,7 +15,7 @@ import { trustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {
   readonly env: Environment
-  /** Logs a problem with this machine. */
+  /** Logs a problem with the local machine's configuration. */
   readonly warn: (message: string) => void
 }
 
@@ -48,7 +48,7 @@ export class OidcIssuer {
     return endpoint
   }
 
-  /** Spends a refresh token. Either returned token may be empty. */
+  /** Exchanges a refresh token. Either returned token may be empty. */
   async refresh(endpoint: string, refreshToken: string): Promise<OidcTokens> {
     const { clientId, clientSecret } = this.#provider
     const post = (fields: Record<string, string>, headers: Record<string, string>): Promise<Response> =>

@@ -14,15 +14,15 @@ export interface SessionOptions {
   readonly aliases?: () => readonly string[]
   readonly log: Log
   readonly clock: Clock
-  /** Numbers in [0, 1), for the jitter of retries; `Math.random` by default. */
+  /** Returns a number in [0, 1) for retry jitter. Defaults to `Math.random`. */
   readonly random?: () => number
   readonly env: Readonly<Record<string, string | undefined>>
-  /** PATH for exec plugins that are not on that of `env`. Defaults to the login shell's. */
+  /** The fallback PATH for exec plugins. Defaults to the login shell's. */
   readonly pluginPath?: () => Promise<string>
   /** Runs exec plugins. */
   readonly signIns?: SignIns
-  /** Told of every request, of the certificates seen and of the credentials in use. */
+  /** Records requests, certificates and credentials for diagnostics and log redaction. */
   readonly recorder?: Recorder
-  /** Told of every request that was answered with success. */
+  /** Called after each successful request. */
   readonly answered?: (request: ApiRequest) => void
 }

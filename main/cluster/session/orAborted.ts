@@ -1,7 +1,7 @@
-/** Rejects when the signal aborts, without ending what others may wait for too. */
+/** Rejects when the signal aborts, without canceling `work`, which other callers may share. */
 export async function orAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return work
-  // Nobody may be left to hear of it.
+  // Avoid an unhandled rejection if the signal aborts first.
   work.catch(() => undefined)
   signal.throwIfAborted()
   const { promise, reject } = Promise.withResolvers<never>()

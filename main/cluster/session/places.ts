@@ -1,27 +1,26 @@
 import { decodeUrlPart } from '#shared/text/index.ts'
 
-/** What an API server takes a path for. Source of the rule: apiserver, pkg/endpoints/request/requestinfo.go. */
+/** An API path as the API server parses it. Source: apiserver, pkg/endpoints/request/requestinfo.go. */
 export interface ResourcePlace {
-  /** Empty: the core group. */
+  /** Empty for the core group. */
   readonly group: string
   readonly resource: string
-  /** Empty: the collection. */
+  /** Empty for a collection. */
   readonly name: string
-  /** Empty: the object itself. What lies below a subresource (`proxy/metrics`) belongs to it. */
+  /** Includes any trailing path, as in `proxy/metrics`. Empty for the object itself. */
   readonly subresource: string
 }
 
-/** Subresources that lead to what stands behind the server, and do there what the request says. */
+/** Subresources that forward the request to a Pod, node or Service. */
 const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
-/** Words before a resource that once were verbs, and still are to old servers. */
+/** Deprecated verb prefixes that older API servers still accept. */
 const verbs = new Set(['proxy', 'watch'])
-/** What else follows the name of a namespace is a resource in it. */
+/** Any other segment after a namespace name is a resource in that namespace. */
 const ofNamespaces = new Set(['finalize', 'status'])
 
 /**
- * The segments of a path, decoded; null where it can be read in more than one way: with a slash or a
- * percent sign inside of a segment, with `.` and `..`, an empty segment, a query, or with characters
- * encoded that need not be.
+ * Splits a path into decoded segments. Returns null if the path is ambiguous: it has an encoded slash or
+ * percent sign, a dot or empty segment, a query, or unnecessary encoding.
  */
 export function segmentsOf(path: string): readonly string[] | null {
   if (!path.startsWith('/')) return null
@@ -35,10 +34,10 @@ export function segmentsOf(path: string): readonly string[] | null {
   return segments
 }
 
-/** No name of an object holds these (apimachinery, IsValidPathSegmentName), and proxies read them differently. */
+/** Invalid in object names (IsValidPathSegmentName in apimachinery) and handled inconsistently by proxies. */
 const unclear = /[/%\\\u0000-\u001f\u007f]/
 
-/** The resource that decoded segments lead to; null for everything else, such as discovery. */
+/** Returns null for non-resource paths, such as discovery. */
 export function placeOf(segments: readonly string[]): ResourcePlace | null {
   const [root, first = ''] = segments
   if (root !== 'api' && root !== 'apis') return null
@@ -51,7 +50,9 @@ export function placeOf(segments: readonly string[]): ResourcePlace | null {
   return { group: root === 'api' ? '' : first, resource, name, subresource: below.join('/') }
 }
 
-/** Whether a path leads through the server to something else. However it is encoded: the server decodes it. */
+/**
+ * Whether the path is an exec, attach, port-forward or proxy endpoint. Decodes it first, as the server does.
+ */
 export function isConnection(path: string): boolean {
   const whole = decodeUrlPart(path.split(/[?#]/)[0] ?? '')
   if (whole === null) return true
@@ -61,7 +62,6 @@ export function isConnection(path: string): boolean {
   return place !== null && (place.resource === 'proxy' || connections.has(firstOf(place.subresource)))
 }
 
-/** Whether a place is one of the forms in which old servers took verbs. */
 export function isVerb({ resource }: ResourcePlace): boolean {
   return verbs.has(resource)
 }

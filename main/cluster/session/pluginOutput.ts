@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { redactText } from '#main/platform/diagnostics/redact.ts'
 import type { OutputPart } from '#shared/ipc/index.ts'
 
-/** An ASCII web address without the punctuation of the sentence around it. */
+/** Matches an ASCII URL, excluding trailing punctuation. */
 const link = /(https?:\/\/[\w~:/?#[\]@!$&()*+,;=%.|-]*[\w/=&#~-])/
 
 /** Splits a plugin's standard error into text and links, with credentials masked and colors removed. */

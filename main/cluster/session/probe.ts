@@ -39,7 +39,10 @@ export function isAnswering(send: Send): Promise<boolean> {
   )
 }
 
-/** Who the server takes us for; empty when it does not say. @throws AppError */
+/**
+ * Returns the authenticated user name, or '' if the server does not report one.
+ * @throws AppError
+ */
 export async function readUserName(send: Send): Promise<string> {
   const response = await send({
     // Not built with client-node: loading it here would delay the first rows of every connection.

@@ -3,8 +3,8 @@ import { BlockList, isIP } from 'node:net'
 type Environment = Readonly<Record<string, string | undefined>>
 
 /**
- * The proxy that the environment names for an address, as Go's clients (and so kubectl) choose
- * it; empty for none. Loopback addresses are never proxied.
+ * Selects a proxy from the environment as Go and kubectl do, or returns ''. Loopback addresses are never
+ * proxied.
  */
 export function proxyFromEnvironment(server: string, env: Environment): string {
   const url = new URL(server)
@@ -26,7 +26,7 @@ function isExcluded(url: URL, noProxy: string): boolean {
     .some(item => matches(item, host, port))
 }
 
-/** `*`, a domain with or without a dot before it, an address, a range; a port where one is given. */
+/** Matches a NO_PROXY entry: `*`, a domain, an IP address or a CIDR range, with an optional port. */
 function matches(item: string, host: string, port: string): boolean {
   if (item === '*') return true
   if (item.includes('/')) return isInRange(item, host)

@@ -30,7 +30,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** Numbers that are drawn, the same in every run (mulberry32). */
+/** A mulberry32 generator, for reproducible runs. */
 function drawn(seed: number): () => number {
   let state = seed
   return () => {
@@ -89,7 +89,7 @@ const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'DELETE'] as const
 const resources = ['pods', 'serviceaccounts', 'services', 'virtualmachines', 'deployments']
 const subresources = ['status', 'scale', 'token', 'exec', 'eviction', 'binding', 'start', 'proxy', 'x%2Fexec']
 
-/** Half of them are dry runs of one object, of which the subresource or the body alone is odd. */
+/** Half of the requests are near-valid dry runs that vary only in subresource and body. */
 function anyRequest(random: () => number): ApiRequest {
   const one = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T
   const isNear = random() < 0.5
@@ -176,14 +176,14 @@ it('of any writes that were agreed to a server sees each as it was agreed to, on
     return [method, target.pathname, JSON.stringify([...target.searchParams]), body].join(' ')
   })
   expect(acts.length).toBeGreaterThan(300)
-  // Each act is one that was agreed to, and none is seen twice for one consent.
+  // Every write that reached the server must match its own approval.
   const left = new Map<string, number>()
   for (const each of agreed) left.set(each, (left.get(each) ?? 0) + 1)
   for (const each of seen) {
     expect(left.get(each) ?? 0, each).toBeGreaterThan(0)
     left.set(each, (left.get(each) ?? 0) - 1)
   }
-  // Processes and ports of pods are not for requests.
+  // Plain requests must never reach exec, attach or portforward.
   expect(acts.filter(each => actOf(each) === 'a connection' && !each.url.includes('/proxy'))).toEqual([])
 }, 60_000)
 

@@ -4,8 +4,8 @@ import type { SessionTarget } from './types.ts'
 import { dateText } from './validity.ts'
 
 /**
- * A refusal of credentials in words that name whose they are, with what the server said beside.
- * @param clientUntil when the client certificate in use expires; null without one
+ * Explains a 401 in terms of the kubeconfig user, keeping the server's message as the cause.
+ * @param clientCertExpiry null if there is no client certificate
  */
 export function refusedCredentials(
   { body }: AppError,

@@ -8,15 +8,15 @@ import { parseWarnings } from './warnings.ts'
 type Answer = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly body: Readable }
 
 interface ResponseOptions {
-  /** Makes the error that reading the body throws. */
+  /** Converts an error that occurs while reading the body. */
   readonly failure: (error: unknown) => AppError
-  /** Called once, when the body ended, failed or was disposed of. */
+  /** Called once when the body ends, fails or is disposed. */
   readonly ended: () => void
-  /** Told the size of each part of the body that is read, in bytes. */
+  /** Called with the size of each chunk. */
   readonly received?: ((bytes: number) => void) | undefined
 }
 
-/** What comes from a captive portal, a login page of a proxy or a wrong address, with status 200. */
+/** Captive portals, proxy login pages and wrong URLs can return HTML with status 200. */
 export const webPage: AppErrorBody = {
   kind: 'serverFault',
   reason: 'WebPage',
@@ -24,18 +24,18 @@ export const webPage: AppErrorBody = {
     'Received a web page instead of a Kubernetes API response. Check the server URL. Your network or proxy may also require a login.',
 }
 
-/** True for HTML where JSON was asked for. */
+/** Whether the response is HTML although JSON was requested. */
 export function isUnwantedPage({ accept = 'application/json' }: ApiRequest, answer: Answer): boolean {
   const type = valuesOf(answer.headers['content-type']).join()
   return /json/i.test(accept) && /^\s*(text\/html|application\/xhtml\+xml)/i.test(type)
 }
 
-/** Wraps an answer of undici: headers as plain text, body decompressed, errors ours. */
+/** Wraps an undici response: flattens the headers, decompresses the body and converts errors to AppError. */
 export function toResponse(answer: Answer, options: ResponseOptions): ApiResponse {
   const headers = flatHeaders(answer.headers)
   const body = decodedBody(answer)
   body.once('close', options.ended)
-  // Without a reader an error has nobody to go to; those who read get it from the iterator.
+  // Prevent an unhandled error event. Readers still get the error from the iterator.
   body.on('error', () => undefined)
   const read = async function* (): AsyncGenerator<Uint8Array> {
     try {
@@ -74,13 +74,13 @@ function decodedBody({ headers, body }: Answer): Readable {
   return body.pipe(gunzip)
 }
 
-/** An answer as JSON. @throws AppError `serverFault` for a text that is none */
+/** @throws AppError `serverFault` if the text is not valid JSON */
 export function parseJson(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
   try {
     return parse(text)
   } catch {
     const message = 'The API server response is not valid JSON.'
-    // The parser's own words quote the answer; they go no further.
+    // Omit the parser's message, which quotes the response.
     throw new AppError(/^\s*</.test(text) ? webPage : { kind: 'serverFault', message })
   }
 }

@@ -8,13 +8,13 @@ import { isReview, refuseWrites } from './writes.ts'
 
 /** The API server gives a request 60 seconds and then reports the timeout itself. */
 const defaultIdleMillis = 70_000
-/** Even a watch must be accepted within this time. */
+/** Watches have no body timeout, but their headers must still arrive in time. */
 const watchHeadersMillis = 60_000
 
 /**
- * Sends one request over a way and resolves with the head of the answer, whatever its status.
- * @param isProtected whether even what the user agreed to is refused
- * @throws AppError for what could change a cluster, and for a user that cannot be acted as
+ * Sends one request and resolves when the response headers arrive, for any status.
+ * @param isReadOnly if true, rejects even writes that the user approved
+ * @throws AppError for a blocked write or conflicting impersonation
  */
 export async function send(
   way: Way,
@@ -43,7 +43,7 @@ function dispatch(way: Way, request: ApiRequest, path: string): Promise<Dispatch
     headers: {
       accept: request.accept ?? 'application/json',
       'user-agent': agent,
-      // A watch is a trickle: compression would hold its events back.
+      // Compression would buffer and delay watch events.
       ...(way.mayCompress && !isWatch ? { 'accept-encoding': 'gzip' } : {}),
       ...(request.body === undefined ? {} : { 'content-type': request.contentType ?? 'application/json' }),
       ...(request.headers as Record<string, string | string[]> | undefined),
@@ -56,7 +56,7 @@ function dispatch(way: Way, request: ApiRequest, path: string): Promise<Dispatch
   })
 }
 
-/** Of two users to act as the server would take one, and nobody would be told which. */
+/** Given two Impersonate-User headers, the API server would silently use only one. */
 function refuseSecondIdentity(way: Way, { headers, purpose }: ApiRequest): void {
   if (headers?.['impersonate-user'] === undefined || way.headers['impersonate-user'] === undefined) return
   throw new AppError({
@@ -76,7 +76,7 @@ function queryOf({ query }: ApiRequest): string {
   return text === '' ? '' : `?${text}`
 }
 
-/** Reads, and reviews, which change nothing: these may be sent twice. What a user agreed to leaves once. */
+/** Reads and reviews have no side effects, so they are safe to retry. Approved writes are sent only once. */
 export function isRepeatable({ method, path, consent }: ApiRequest): boolean {
   if (consent !== undefined) return false
   return method === 'GET' || (method === 'POST' && isReview(path))

@@ -36,10 +36,10 @@ const reconnect: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0
 /** Minimum delay before a response triggers an early reconnect. The response may come from a proxy. */
 const hintGapMillis = 1000
 const sameWakeMillis = 1000
-/** How often a refused session looks whether its files hold other credentials by now. */
+/** How often a session that needs a sign-in checks its files for new credentials. */
 const lookForCredentialsMillis = 10_000
 
-/** Opens a context: connects at once and keeps trying. Ends with `close`. */
+/** Opens a session that connects immediately and reconnects until it is closed. */
 export function openSession(options: SessionOptions): OpenedSession {
   return new Session(options)
 }
@@ -57,22 +57,22 @@ class Session implements OpenedSession {
   #link: Link
   #delays: Generator<number, never>
   #timer: Timer | null = null
-  /** Counts up with every attempt to connect: an older one has nothing to say any more. */
+  /** Incremented for each connection attempt, so that outdated results can be ignored. */
   #attempt = 0
-  /** Attempts of `#probe` under way. */
+  /** The number of running `#probe` calls. */
   #probes = 0
-  /** By the clock's `elapsed`, as is the next. */
+  /** Monotonic time, from `clock.elapsed()`. */
   #wokeAt = Number.NEGATIVE_INFINITY
-  /** When the last attempt began. */
+  /** Monotonic time of the last connection attempt. */
   #triedAt = Number.NEGATIVE_INFINITY
-  /** The failure that the log has: the same one is not said again with every attempt. */
+  /** Avoids logging the same failure on every attempt. */
   #logged = ''
-  /** End connections that a wake replaced; called once the new ones were tried. */
+  /** Callbacks that destroy replaced connections once the new ones have been tested. */
   readonly #replaced: (() => void)[] = []
   #refused: Grant | null = null
   readonly #trouble: Trouble
   readonly #channels: Channels
-  /** Ends the waits of requests that the server put off. */
+  /** Cancels pending retry delays. */
   readonly #closing = new AbortController()
 
   constructor(options: SessionOptions) {
@@ -146,7 +146,7 @@ class Session implements OpenedSession {
     return this.#whileOpen(request, () => this.#channels.connect(request, this.#link))
   }
 
-  /** Does what needs the server; its failure may say something of the session. */
+  /** Runs a request if the session is usable, and updates the session state if it fails. */
   async #whileOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
     const { phase, reason } = this.state.get()
     if (phase === 'closed') throw this.#notOpen(purpose)
@@ -163,11 +163,11 @@ class Session implements OpenedSession {
 
   wake(): void {
     const now = this.#options.clock.elapsed()
-    // The system's word and the clock's jump tell of the same sleep.
+    // The OS event and the clock jump can both report the same wake-up.
     if (this.#isClosed || now - this.#wokeAt < sameWakeMillis) return
     this.#wokeAt = now
     this.wakeups.set(this.wakeups.get() + 1)
-    // A login that is needed stays needed: a plugin that opens a browser must not run unasked.
+    // Do not rerun the exec plugin, which could open a browser unprompted.
     const { phase, reason } = this.state.get()
     if (phase === 'loginNeeded') {
       if (reason !== undefined) void this.#lookForCredentials(reason)
@@ -245,7 +245,7 @@ class Session implements OpenedSession {
     })
   }
 
-  /** One attempt to reach the server; its outcome decides the phase. */
+  /** Makes one connection attempt and sets the phase from its result. */
   async #connect(): Promise<void> {
     const attempt = ++this.#attempt
     this.#triedAt = this.#options.clock.elapsed()
@@ -268,7 +268,7 @@ class Session implements OpenedSession {
     }
   }
 
-  /** Tests the connection without showing that it does. */
+  /** Tests the connection without switching to the `connecting` phase. */
   async #probe(): Promise<void> {
     this.#probes++
     try {
@@ -278,7 +278,7 @@ class Session implements OpenedSession {
     }
   }
 
-  /** The new connections are known to work, or not to: what still hangs on older ones ends now. */
+  /** Destroys replaced connections and any requests still waiting on them. */
   #endReplaced(): void {
     for (const end of this.#replaced.splice(0)) end()
   }
@@ -328,7 +328,7 @@ class Session implements OpenedSession {
     this.#options.log.warn('context unreachable', { context: this.context, reason })
   }
 
-  /** A request was answered: a sign that the server may be back. The delays stay as they are. */
+  /** A successful response suggests that the server is back. Does not reset the backoff. */
   #takeHint(): void {
     if (this.state.get().phase !== 'unreachable') return
     if (this.#options.clock.elapsed() - this.#triedAt >= hintGapMillis) this.#reconnectNow()
@@ -357,7 +357,6 @@ class Session implements OpenedSession {
     else this.#needLogin(reason)
   }
 
-  /** What the failure of a request says of the whole session. */
   #take(error: AppError): void {
     const { kind, reason } = error.body
     const { phase } = this.state.get()
@@ -386,7 +385,7 @@ class Session implements OpenedSession {
     }
   }
 
-  /** Retries once after a lost connection, once with renewed credentials, and when the server asks. */
+  /** Retries once after a lost connection, once with renewed credentials, and when throttled. */
   async #sendRepeatedly(
     request: ApiRequest,
     finished: () => void,

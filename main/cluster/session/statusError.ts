@@ -9,8 +9,8 @@ export interface FailedAnswer {
 }
 
 /**
- * An answer that is not 2xx as an error: the server's own Status object where it sends one.
- * @param purpose what was asked for, e.g. `list pods in namespace shop`
+ * Converts a non-2xx response to an AppError, using its Status object if it has one.
+ * @param purpose the operation, e.g. `list pods in namespace shop`
  */
 export function statusError(answer: FailedAnswer, context: string, purpose: string): AppError {
   const status = parseStatus(answer.text)
@@ -37,8 +37,8 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
 }
 
 /**
- * A server that cannot decode a patched object quotes all of it, stored values included, and one that cannot type an
- * apply quotes the value. The first buries the reason for any kind; of a Secret neither may be passed on.
+ * The API server echoes the whole object when a patch fails to decode, and the value when an apply has a type
+ * error. The echo obscures the cause and could leak Secret data.
  */
 function withoutEcho(message: string): string {
   const short = message.replace(
@@ -57,7 +57,7 @@ function kindOf(status: number): AppErrorKind {
   return status >= 400 && status < 500 ? 'invalid' : 'serverFault'
 }
 
-/** Some proxies answer with a page of HTML, which is no message. */
+/** Ignores HTML error pages from proxies. */
 function plainMessage({ status, text: body, headers }: FailedAnswer): string {
   const isText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
   if (status >= 300 && status < 400 && headers.location) {
@@ -69,7 +69,7 @@ function plainMessage({ status, text: body, headers }: FailedAnswer): string {
   return `The API server returned status ${status}.`
 }
 
-/** What `/readyz?verbose` and its like say of each check that failed. */
+/** Extracts the failed checks from a verbose health response, such as `/readyz?verbose`. */
 function failedChecks(body: string): readonly string[] {
   return body.split('\n').filter(line => line.startsWith('[-]'))
 }
@@ -88,7 +88,10 @@ function causesOf(details: unknown): readonly string[] {
     .filter(line => line !== '')
 }
 
-/** Seconds, or a date (RFC 9110, 10.2.3), which is held against the server's own clock where it tells. */
+/**
+ * Retry-After is seconds or a date (RFC 9110, 10.2.3). A date is compared with the server's Date header, if
+ * present.
+ */
 function retryAfter(headers: FailedAnswer['headers'], detail: unknown): number | null {
   const header = (headers['retry-after'] ?? '').trim()
   const seconds = Number(header)
@@ -101,7 +104,7 @@ function retryAfter(headers: FailedAnswer['headers'], detail: unknown): number |
   return typeof detail === 'number' && detail > 0 ? detail : null
 }
 
-/** The three forms that HTTP knows all begin with the name of a day. */
+/** All three HTTP date formats start with the day of the week. */
 function isDate(header: string): boolean {
   return /^(mon|tue|wed|thu|fri|sat|sun)/i.test(header)
 }

@@ -2,23 +2,22 @@ import { AppError } from '#shared/errors/index.ts'
 import type { ApiRequest } from './types.ts'
 
 /**
- * Reads of the HTTP API of Prometheus behind the proxy of a Service, and nothing beside: one value, a range
- * of values, the names of labels. The prefixes are those of Mimir and VictoriaMetrics.
+ * The only Prometheus endpoints allowed through the Service proxy: instant queries, range queries and label
+ * names. The optional prefixes are for Mimir and VictoriaMetrics.
  */
 const historyRead =
   /^\/api\/v1\/namespaces\/([a-z0-9-]+)\/services\/(https?)%3A([a-z0-9-]+)%3A(\d+)\/proxy\/(?:(?:select\/\d+\/)?prometheus\/)?api\/v1\/(?:query|query_range|labels)$/
 
 type Through = Pick<ApiRequest, 'method' | 'path' | 'through'>
 
-/** Whether a request says that it reads through the server, and does. */
+/** Whether the request is marked as a Prometheus read and targets an allowed endpoint. */
 export function isHistoryRead({ method, path, through }: Through): boolean {
   return through === 'prometheus' && method === 'GET' && historyRead.test(path)
 }
 
 /**
- * Refuses what would go behind the server in a protected context, or to a service that the user has not
- * agreed to.
- * @param agreed `namespace/scheme:name:port`
+ * Rejects a proxied request if the context is read-only or the user has not approved the Service.
+ * @param approvedService `namespace/scheme:name:port`
  * @throws AppError `invalid`
  */
 export function refuseThrough(
@@ -38,7 +37,6 @@ export function refuseThrough(
   )
 }
 
-/** What is refused in a protected context, in words. */
 export function protectedThrough(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',
@@ -49,7 +47,9 @@ export function protectedThrough(purpose: string): AppError {
   })
 }
 
-/** The error of what stands behind the server says nothing of the server or of the sign-in there. */
+/**
+ * Reclassifies a 401 from a proxied service, which does not mean that the cluster credentials are invalid.
+ */
 export function behind(error: AppError): AppError {
   const { kind, message, status } = error.body
   if (kind !== 'loginNeeded') return error

@@ -198,7 +198,7 @@ test('plain HTTP where TLS is expected is told', async () => {
   expect(reason?.message).toMatch(/does not use TLS|TLS handshake with/)
 })
 
-/** What comes back over a WebSocket of a session. */
+/** Sends a message over a WebSocket and returns the echo. */
 async function echoed(session: OpenedSession): Promise<string> {
   const channel = await session.connect({
     path: '/api/v1/namespaces/a/pods/x/exec',
@@ -212,7 +212,7 @@ async function echoed(session: OpenedSession): Promise<string> {
   return Buffer.from(value ?? []).toString()
 }
 
-/** A proxy that tunnels by CONNECT and counts. */
+/** Starts an HTTP CONNECT proxy that records its tunnels. */
 async function httpProxy(
   credentials: string,
   written = credentials,
@@ -284,7 +284,7 @@ test('a proxy that refuses is told, without its password', async () => {
   expect(JSON.stringify(reason)).not.toContain('wr0ng')
 })
 
-/** The least of a SOCKS5 proxy: no authentication, CONNECT to an IPv4 address or a name. */
+/** A minimal SOCKS5 proxy that supports only unauthenticated CONNECT. */
 async function socksProxy(): Promise<{ readonly url: string; readonly tunnels: number[] }> {
   const tunnels: number[] = []
   const sockets = new Set<net.Socket>()

@@ -13,32 +13,31 @@ export interface CertificatePair {
   readonly key: string
 }
 
-/** The part of a connection's options that decides whom we trust and who we are. */
+/** The TLS options for server verification and client authentication. */
 export type TrustOptions = Pick<
   tls.ConnectionOptions,
   'secureContext' | 'rejectUnauthorized' | 'servername' | 'checkServerIdentity'
 >
 
 export interface TlsNotes {
-  /** Told of the certificates of a connection, at each handshake. */
+  /** Called with the connection's certificates on each handshake. */
   readonly saw?: ((certificates: SeenCertificates) => void) | undefined
-  /** Told of what is wrong on this machine, for the log. */
+  /** Logs a problem with the local machine's configuration. */
   readonly warn: (message: string) => void
 }
 
-/** What the connector needs; equal fingerprints mean equal content. */
+/** TLS options with a content fingerprint for change detection. */
 export interface TlsSettings {
   readonly options: TrustOptions
   readonly fingerprint: string
-  /** When the client certificate expires; null without one. */
+  /** Null if there is no client certificate. */
   readonly clientUntil: Date | null
 }
 
 /**
- * Reads certificates and keys, from the kubeconfig or from the files it names, and builds what a
- * TLS connection needs. The name to verify is fixed here, so that a connection to a server of
- * another name ends before any credential is sent.
- * @param fromPlugin a client certificate that stands in for that of the kubeconfig
+ * Loads certificates and keys and builds the TLS options. The host name is verified during the handshake, so
+ * a mismatch fails before any credentials are sent.
+ * @param pluginCertificate overrides the kubeconfig's client certificate
  * @throws AppError `badConfig` naming the file and the entry
  */
 export async function loadTls(
@@ -56,10 +55,10 @@ export async function loadTls(
   const verified = serverName || host
   const isPlain = new URL(context.server).protocol === 'http:'
   const options: TrustOptions = {
-    // Nothing is secured on a plain connection, and reading the system's authorities takes time.
+    // Loading the system CAs is slow, and unnecessary for plain HTTP.
     ...(isPlain ? {} : { secureContext: secureContextOf(ca, pair, warn) }),
     rejectUnauthorized: !insecure,
-    // An IP address is no valid SNI; it is verified all the same.
+    // SNI cannot be an IP address. The address is still verified below.
     ...(isIP(verified) === 0 ? { servername: verified } : {}),
     checkServerIdentity: (_host, certificate) => {
       saw?.({ server: certificate.raw, client: pair?.certificate ?? null, how: 'verified' })
@@ -117,7 +116,7 @@ export async function readMaterial(
   }
 }
 
-/** Node passes over text that holds no certificate, which would end as an unclear refusal. */
+/** Node silently ignores text without a certificate, which causes a confusing TLS error later. */
 function requireCertificate(pem: string, what: string, context: ResolvedContext): void {
   try {
     if (!/-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(pem)) throw new Error('no PEM certificate found')

@@ -8,7 +8,7 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close()
 })
 
-/** Accepts, answers each message with the next of `answers`, and is silent from then on. */
+/** Starts a server that sends each of `replies` in turn and then stops responding. */
 async function silentAfter(answers: readonly (string | Uint8Array)[]): Promise<{
   readonly port: number
   readonly open: ReadonlySet<Socket>
@@ -44,7 +44,7 @@ const granted = Uint8Array.of(5, 0, 0, 1, 127, 0, 0, 1, 0, 80)
 test.each<{
   readonly what: string
   readonly scheme: 'http' | 'https'
-  /** Empty: the silent one is the server itself. */
+  /** Empty for a direct connection. */
   readonly proxy: string
   readonly answers: readonly (string | Uint8Array)[]
   readonly messages: number

@@ -2,11 +2,10 @@ import { buildConnector, type Dispatcher, Pool, ProxyAgent, Socks5ProxyAgent } f
 import type { TrustOptions } from './tls.ts'
 import { trustOptions } from './trust.ts'
 
-/** Where connections go and how. */
 export interface TransportTarget {
   /** Scheme, host and port. */
   readonly origin: string
-  /** Unix socket or named pipe instead of TCP; empty for none. */
+  /** A Unix socket or named pipe to use instead of TCP, or ''. */
   readonly socketPath: string
   readonly proxyUrl: string
   readonly tls: TrustOptions
@@ -23,11 +22,10 @@ const connectTimeoutMillis = 10_000
 const keepAliveMillis = 30_000
 
 /**
- * A pool of HTTP/1.1 connections: each watch holds one, further ones are opened as needed.
- * Measured on a real 1.36 server with undici 8: HTTP/2 opens 150 watches in 80 ms instead of
- * 470 ms, and lists at the same speed; but where watches fill the streams of a connection, the
- * next request waited for a watch to end (60 s), and a dead peer shows after 60 s by default.
- * One stream a connection fails alone, which is worth more here than the handshakes.
+ * Creates an HTTP/1.1 connection pool, in which each watch uses its own connection.
+ * Measured on Kubernetes 1.36 with undici 8, HTTP/2 opens 150 watches in 80 ms instead of 470 ms and lists at
+ * the same speed. However, requests stall for 60 s when watches exhaust a connection's streams, and a dead
+ * peer takes 60 s to detect. Isolated failures are worth the extra handshakes.
  */
 export function createTransport({
   origin,
@@ -73,32 +71,31 @@ export function createTransport({
         allowH2: false,
       },
       clientFactory: (address, settings) =>
-        // A proxy that takes the connection and never says whether it leads on is no way.
+        // Time out if the proxy accepts the connection but never responds to CONNECT.
         new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMillis }),
       ...(username === '' ? {} : { token: `Basic ${credentials.toString('base64')}` }),
     }),
   )
 }
 
-/** A percent sign that begins no code stands for itself: people write passwords as they are. */
+/** Leaves stray percent signs unchanged, because users often do not encode passwords. */
 function decoded(text: string): string {
   return text.replace(/(?:%[0-9a-f]{2})+/gi, codes => {
     try {
       return decodeURIComponent(codes)
     } catch {
-      return codes // no UTF-8
+      return codes // Not valid UTF-8.
     }
   })
 }
 
 /**
- * Makes the connections under way end with the transport. undici leaves them to their time limit:
- * a server or a proxy that accepts and is silent would hold a socket, and the end of the process,
- * for ten seconds.
+ * Aborts pending connection attempts when the transport is destroyed. undici would wait for their timeout, so
+ * an unresponsive server or proxy could delay process exit by ten seconds.
  */
 function endingWith(ended: AbortController, transport: Dispatcher): Dispatcher {
   const destroy = transport.destroy.bind(transport) as (...given: readonly unknown[]) => unknown
-  // undici calls it again on itself, with a callback.
+  // Forward the arguments, because undici calls `destroy` again with a callback.
   const ending = (...given: readonly unknown[]): unknown => {
     ended.abort()
     return destroy(...given)

@@ -4,7 +4,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SessionTrouble } from '#shared/ipc/index.ts'
 import { Trouble } from './trouble.ts'
 
-/** Time that is moved by hand, and a date that can be set apart from it. */
+/** A manual clock whose wall time can be changed independently of its monotonic time. */
 class HandClock implements Clock {
   time = 0
   date = 1_800_000_000_000

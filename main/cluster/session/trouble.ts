@@ -2,24 +2,22 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SessionTrouble } from '#shared/ipc/index.ts'
 
-/** So many answers with errors, at least, within the time that they are remembered. */
+/** The server counts as degraded after this many errors within `errorWindowMs`. */
 const enough = 3
 const rememberedMillis = 30_000
-/** Without another one for this long the trouble is over. */
+/** The server counts as recovered after this long without errors. */
 const calmMillis = 15_000
 
 interface Fault {
-  /** By the clock's `elapsed`. */
+  /** Monotonic time, from `clock.elapsed()`. */
   readonly at: number
   readonly date: number
-  /** The API group that failed, by the root of its paths. */
   readonly group: string
 }
 
 /**
- * Sees the trouble of a server that is reachable: it answers, with errors or by asking to come back
- * later. One failing request says little, and one failing group of an aggregated API is the trouble
- * of that group: its lists say so themselves.
+ * Detects a reachable server that returns errors or throttles requests. Ignores isolated failures, and
+ * failures limited to one API group, which that group's lists report.
  */
 export class Trouble {
   readonly #clock: Clock
@@ -37,13 +35,12 @@ export class Trouble {
     return this.#shown
   }
 
-  /** An answer that was an error. @param path of the request */
   answered(error: AppErrorBody, path: string): void {
     // These concern one kind, whose list reports the error.
     if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
     // These are forwarded to one kubelet or Service.
     if (/\/(pods|nodes|services)\/[^/]+\/(log|proxy)\b/.test(path)) return
-    // A budget refuses an eviction with 429 too, which says nothing of the server.
+    // A PDB also rejects evictions with 429, which is not throttling.
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return
     const [at, date] = [this.#clock.elapsed(), this.#clock.now()]
@@ -83,7 +80,7 @@ export class Trouble {
 
 const coreGroup = ''
 
-/** The group that a path belongs to; what is no API of its own belongs to the server itself. */
+/** Paths outside /apis count as the core group. */
 function groupOf(path: string): string {
   return /^\/apis\/([^/]+)\//.exec(path)?.[1] ?? coreGroup
 }

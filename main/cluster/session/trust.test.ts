@@ -13,7 +13,7 @@ import { trustExtraCas, trustOptions } from './trust.ts'
 /** Only Linux takes the system's CAs from SSL_CERT_FILE. */
 const onLinux = test.runIf(process.platform === 'linux')
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
-/** Known to the system, as those of companies are. */
+/** A corporate CA in the system trust store. */
 let company: Authority
 let cluster: Authority
 let pairs: { readonly company: Pair; readonly cluster: Pair }
@@ -38,7 +38,7 @@ async function serve(pair: Pair): Promise<TestServer> {
   return server
 }
 
-/** The first state of a context that a program of its own opens, as the first one it opens. */
+/** Opens a context in a fresh process and returns its first settled state. */
 async function firstState(server: TestServer, more: object, prelude = ''): Promise<unknown> {
   const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `

@@ -7,7 +7,7 @@ let systemTrust: tls.SecureContextOptions | undefined
 let extraCaFile: string | undefined
 let signatures: tls.SecureContextOptions | undefined
 
-/** What Go accepts. Electron's BoringSSL leaves out Ed25519 and P-521 by default. */
+/** The signature algorithms that Go accepts. Electron's BoringSSL omits Ed25519 and P-521 by default. */
 const sigalgs = [
   'ecdsa_secp256r1_sha256',
   'ecdsa_secp384r1_sha384',

@@ -7,16 +7,15 @@ const patienceMillis = 3000
 
 const dateWords = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' })
 
-/** `2 January 2020 at 00:00 UTC`. */
+/** Formats a date as "2 January 2020 at 00:00 UTC". */
 export function dateText(date: Date): string {
   return `${dateWords.format(date)} UTC`
 }
 
 /**
- * Until when, or from when on, the certificate of a server is valid, as the end of what is said of
- * a refused one; empty where it cannot be had. Connects once more without verifying, and sends
- * nothing: a connection that was refused keeps its certificate to itself.
- * @param code of the refusal
+ * Returns a sentence with the server certificate's expiry or start date, or '' if unavailable. A failed
+ * handshake does not expose the certificate, so this reconnects without verification and sends no data.
+ * @param code the TLS error code
  */
 export async function validityText(
   code: string | undefined,

@@ -1,6 +1,6 @@
 /**
- * Texts of `Warning: 299` headers: `299 - "text"`, several in one header with commas between,
- * quotes and backslashes inside escaped (RFC 7234, section 5.5). Repeated texts come once.
+ * Returns the unique messages in `Warning: 299 - "text"` headers. A header can contain several
+ * comma-separated warnings with backslash escapes (RFC 7234, section 5.5).
  */
 export function parseWarnings(headers: readonly string[]): readonly string[] {
   const texts = new Set<string>()
@@ -12,7 +12,7 @@ export function parseWarnings(headers: readonly string[]): readonly string[] {
   return [...texts]
 }
 
-/** Headers arrive as Latin-1; the server writes UTF-8. What is not UTF-8 stays as it came. */
+/** Node decodes headers as Latin-1, but the server sends UTF-8. Invalid UTF-8 is left unchanged. */
 function utf8(text: string): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(Buffer.from(text, 'latin1'))

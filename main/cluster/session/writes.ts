@@ -4,7 +4,7 @@ import { isConnection, isVerb, placeOf, type ResourcePlace, segmentsOf } from '.
 import { isHistoryRead, protectedThrough } from './through.ts'
 import type { ApiRequest, ChannelRequest } from './types.ts'
 
-/** Reviews ask and change nothing, though they are sent as something to create. */
+/** Reviews are sent with POST but have no side effects. */
 const reviews = [
   /^\/apis\/authorization\.k8s\.io\/v1[a-z0-9]*\/(?:subjectaccess|selfsubjectaccess|selfsubjectrules)reviews$/,
   /^\/apis\/authorization\.k8s\.io\/v1[a-z0-9]*\/namespaces\/[a-z0-9-]+\/localsubjectaccessreviews$/,
@@ -13,16 +13,15 @@ const reviews = [
 
 type Method = ApiRequest['method']
 
-/** Subresources of every resource that has them; custom resources have no others. */
+/** These support dry runs on every resource. Custom resources have no other subresources. */
 const everywhere: Readonly<Record<string, readonly Method[]>> = {
   scale: ['PUT', 'PATCH'],
   status: ['PUT', 'PATCH'],
 }
 
 /**
- * Subresources whose storage looks at the dry run, by `group/resource/subresource`. Source: kubernetes
- * 1.36, pkg/registry/*\/storage. Not among them is `serviceaccounts/token`, which issues a token
- * whatever it is asked.
+ * Other subresources that support dry runs, keyed by `group/resource/subresource`. Excludes
+ * `serviceaccounts/token`, which always issues a token. Source: Kubernetes 1.36, pkg/registry.
  */
 const known: Readonly<Record<string, readonly Method[]>> = {
   '/namespaces/finalize': ['PUT'],
@@ -33,19 +32,19 @@ const known: Readonly<Record<string, readonly Method[]>> = {
   'certificates.k8s.io/certificatesigningrequests/approval': ['PUT', 'PATCH'],
 }
 
-/** Headers that requests may carry besides what every request has: none that changes its method or its form. */
+/** Allowed extra headers. None of them can change a request's method or format. */
 const headerNames = /^(?:if-none-match|impersonate-(?:user|group|uid|extra-.+))$/
 
-/** Body of a DELETE that is a dry run: a server that finds a body in a DELETE reads no query. */
+/** The API server ignores the query of a DELETE that has a body, so the body must set dryRun. */
 export const dryRunDeleteBody = dryRunDeletion({})
 
-/** The same with options (`propagationPolicy`, `preconditions` …), of which those of the form itself do not count. */
+/** Builds a dry-run DELETE body. `options` cannot override `apiVersion`, `kind` or `dryRun`. */
 export function dryRunDeletion(options: Readonly<Record<string, unknown>>): string {
   const { apiVersion: _version, kind: _kind, dryRun: _dryRun, ...others } = options
   return JSON.stringify({ apiVersion: 'v1', kind: 'DeleteOptions', dryRun: ['All'], ...others })
 }
 
-/** Fields of a DeleteOptions beside those that make it a dry run. Servers read names in any case: no others pass. */
+/** An allowlist, because servers can match field names case-insensitively. */
 const deletionOptions = new Set([
   'gracePeriodSeconds',
   'ignoreStoreReadErrorWithClusterBreakingPotential',
@@ -54,7 +53,9 @@ const deletionOptions = new Set([
   'propagationPolicy',
 ])
 
-/** Whether a body asks for the dry run however it is read: each name is known and stands once, in the form of ours. */
+/**
+ * Whether the body is unambiguously a dry run: canonically serialized, with no unknown or duplicate fields.
+ */
 function isDryRunDeletion(body: ApiRequest['body']): boolean {
   if (typeof body !== 'string') return false
   try {
@@ -67,17 +68,15 @@ function isDryRunDeletion(body: ApiRequest['body']): boolean {
   }
 }
 
-/** Whether a request that a user agreed to is answered by something behind the server. */
+/** Whether this is a user-approved request that the API server forwards to a backend. */
 export function goesBehind({ consent, path }: ApiRequest): boolean {
   return consent !== undefined && isConnection(path)
 }
 
-/** Whether a path asks a review, which changes nothing. */
 export function isReview(path: string): boolean {
   return reviews.some(form => form.test(path))
 }
 
-/** Whether servers look at the dry run where something is sent to a subresource. */
 export function takesDryRun(
   method: Method,
   { group, resource, subresource }: Omit<ResourcePlace, 'name'>,
@@ -93,14 +92,13 @@ export function takesDryRun(
 }
 
 /**
- * Refuses what could change a cluster: of all requests but reads and reviews only dry runs leave this
- * program, and these only where servers are known to look at it; and the writes that a user agreed to,
- * each to the byte and once, in a context that is not protected. Every request goes by here, whoever made it.
+ * The write guard that every request passes through. Allows reads, reviews, dry runs on endpoints known to
+ * support them, and user-approved writes if the context is not read-only.
  * @throws AppError `invalid`
  */
 export function refuseWrites(request: ApiRequest, isProtected = true): void {
   const why = whyRefused(request)
-  // It may have waited for credentials since it was asked for, and the context been protected.
+  // The context may have become read-only while the request waited for credentials.
   if (why === null && isProtected && request.through !== undefined) throw protectedThrough(request.purpose)
   if (why === null) return
   if (request.consent !== undefined && isForConsent(request)) {
@@ -115,7 +113,7 @@ export function refuseWrites(request: ApiRequest, isProtected = true): void {
   })
 }
 
-/** Subresources of pods to which connections are opened, with what may be asked for there. */
+/** Streaming Pod subresources and their allowed query parameters. */
 const channels: Readonly<Record<string, readonly string[]>> = {
   attach: ['container', 'stdin', 'stdout', 'stderr', 'tty'],
   exec: ['container', 'stdin', 'stdout', 'stderr', 'tty', 'command'],
@@ -123,8 +121,8 @@ const channels: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * Refuses connections to anything but the processes and ports of a pod, and all of them in a context
- * that is protected: what runs at their other end may change anything.
+ * Allows only Pod exec, attach and port-forward. Rejects these too in a read-only context, because the remote
+ * process could change anything.
  * @throws AppError `invalid`
  */
 export function refuseChannels({ path, query, purpose }: ChannelRequest, isProtected: boolean): void {
@@ -143,7 +141,6 @@ export function refuseChannels({ path, query, purpose }: ChannelRequest, isProte
   })
 }
 
-/** What is refused in a protected context, in words. */
 export function protectedContext(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',
@@ -154,12 +151,12 @@ export function protectedContext(purpose: string): AppError {
 }
 
 /**
- * Requests that a user may agree to: writes of whatever is a resource, and what goes through the server to
- * something behind it. Processes and ports of pods are connections, with a rule of their own.
+ * Users can approve resource writes and proxy requests. Streaming connections use `assertChannelAllowed`
+ * instead.
  */
 function isForConsent({ method, path, headers, body }: ApiRequest): boolean {
   if (headers !== undefined) return false
-  // What stands behind the server has folders too, and its root is one: servers answer `proxy` with a way to `proxy/`.
+  // Proxy paths can end in a slash, and the API server redirects `proxy` to `proxy/`.
   const isFolder = path.endsWith('/')
   const segments = segmentsOf(isFolder ? path.slice(0, -1) : path)
   const place = segments && placeOf(segments)
@@ -217,7 +214,7 @@ function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
     case 'PATCH':
       return place.name === '' ? `${method} requires an object name.` : null
     case 'DELETE':
-      // Read as any other form, the same bytes could say something else.
+      // Another content type could decode the same bytes differently.
       return isDryRunDeletion(request.body) && (request.contentType ?? json) === json
         ? null
         : 'A DELETE dry run must also set dryRun in the request body. The API server ignores query parameters when a DELETE has a body.'
@@ -228,7 +225,7 @@ function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
 
 const json = 'application/json'
 
-/** Why nothing is sent to a subresource, in a sentence. */
+/** Explains why a dry run is not sent to the subresource. */
 export function noDryRunText({ group, resource, subresource }: Omit<ResourcePlace, 'name'>): string {
   if (group === '' && resource === 'serviceaccounts' && subresource === 'token')
     return 'The API server issues a real token even in a dry run.'

@@ -19,13 +19,13 @@ import { maskSecrets } from './mask.ts'
 
 /** Lists whose order changes their meaning. */
 const orderedLists = ['args', 'command']
-/** Lists with named items, to which no controller or webhook is expected to add. */
+/** Keyed lists that controllers and webhooks are not expected to extend. */
 const closedLists = ['subjects']
 /** Fields whose empty value selects everything or allows nothing. */
 const meaningfulIfEmpty = /^(?!nodeSelector)(\w*[sS]elector|ingress|egress|rules|subjects)$/
 const quantityMaps = ['requests', 'limits', 'hard']
 
-/** A written `false` that the API server stores as an absent field. */
+/** An explicit `false` in the manifest that the API server omits when storing the object. */
 const omittedFalse = Symbol('false')
 
 const isZero = (value: unknown): boolean => value === '' || value === 0 || value === false
@@ -36,7 +36,7 @@ export function driftOf(manifest: KubeObject, live: KubeObject, reveal: boolean)
   const decoded = withDefaults(kind, objectOf(written)).object
   let expected = storedForm(written, decoded)
   let actual = new Projection(!isBuiltIn(kind)).value(expected, live, '', '')
-  // An added field can open a NetworkPolicy, so its whole spec counts.
+  // An added field can make a NetworkPolicy more permissive, so compare its whole spec.
   if (kind.group === 'networking.k8s.io' && kind.kind === 'NetworkPolicy') {
     expected = { ...fieldsOf(expected), spec: decoded.spec }
     actual = { ...fieldsOf(actual), spec: withDefaults(kind, objectOf(live)).object.spec }
@@ -53,7 +53,7 @@ function restoreFalse(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, restoreFalse(field)]))
 }
 
-/** Without the fields that a client cannot set, and with a Secret's `stringData` merged into `data`. */
+/** Drops fields that a client cannot set, and merges a Secret's `stringData` into `data`. */
 function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fields {
   const { name, annotations, finalizers } = metadata
   // Helm overwrites this label.
@@ -69,8 +69,8 @@ function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fiel
 }
 
 /**
- * A written value as the API server stores it, but without defaults. Undefined if it sets nothing.
- * @param decoded the same value after the API server's decoding, with canonical quantities and defaults
+ * Converts a manifest value to its stored form, without defaults. Returns undefined if it sets nothing.
+ * @param decoded the same value as decoded by the API server, with canonical quantities and defaults
  */
 function storedForm(written: unknown, decoded: unknown, field = ''): unknown {
   const keepsEmpty = meaningfulIfEmpty.test(field)
@@ -85,7 +85,7 @@ function storedForm(written: unknown, decoded: unknown, field = ''): unknown {
     return items.length === 0 && !keepsEmpty ? undefined : items
   }
   if (written === null) return undefined
-  // The API server drops or defaults the zero value of most fields. Only `false` then keeps a meaning.
+  // The API server drops or defaults most zero values. Of those, only `false` is still compared.
   if (isZero(written) && String(decoded) !== String(written))
     return written === false ? omittedFalse : undefined
   return typeof decoded === 'string' ? decoded : written

@@ -1,4 +1,4 @@
-/** The one rule for whether a release is failing. */
+/** Determines whether a Helm release is failing. */
 import type { Served } from '#shared/apiserver/request/served.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
@@ -11,7 +11,7 @@ export const mayBeFailing = (status: string): boolean => /^(failed|pending|unins
 
 type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
 
-/** @param since when the revision got its status */
+/** @param since when the revision entered its current status */
 export function failureOf(release: Release, since: number, now: number): Failure | null {
   const { namespace, name, status, description: detail } = release
   const responsible = { kind: 'HelmRelease', group: '', namespace, name, ref: null }

@@ -1,6 +1,6 @@
 /**
- * Helm releases, read-only, from the Secrets and ConfigMaps in which Helm stores them. A worker decodes,
- * masks and compares releases. Values, notes and Secret data leave this folder only if `reveal` is set.
+ * Reads Helm releases from their Secrets and ConfigMaps. A worker decodes, masks and compares them. Values,
+ * notes and Secret data are masked unless `reveal` is set.
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'

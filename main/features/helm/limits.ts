@@ -1,11 +1,11 @@
 import { manifestLimits } from '#shared/manifest/limits.ts'
 
-/** These bound the memory that a revision takes. docs/helm.md lists them for users. */
+/** Limits on the memory used by one revision. Documented in docs/helm.md. */
 export const releaseLimits = {
   /** In bytes. The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
   stored: 4_000_000,
   decompressed: 32_000_000,
-  /** For the release's JSON, and again for the YAML of its manifest. */
+  /** Applied separately to the release JSON and the manifest YAML. */
   nodes: manifestLimits.nodes,
   lines: manifestLimits.lines,
   documents: manifestLimits.documents,
@@ -52,7 +52,7 @@ export function exceededLimit(json: Buffer): string | null {
   return indentation > releaseLimits.indentation ? formatLimit('indentation') : null
 }
 
-/** After a backslash: `n`, or `u000a` and the other control characters that start like it. */
+/** Whether the escape sequence at `index` is `n` or `u00XX`, which includes the line feed `u000a`. */
 function isLineFeed(json: Buffer, at: number): boolean {
   return json[at] === letterN || (json[at] === letterU && json[at + 3] === zero && json[at + 2] === zero)
 }

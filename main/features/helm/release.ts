@@ -1,4 +1,4 @@
-/** What the views show of a decoded release. */
+/** Builds view data from a decoded release. */
 import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
 import type { HelmChange, HelmContent, HelmDetails, HelmDiff } from '#shared/ipc/index.ts'
 import {
@@ -95,7 +95,7 @@ export function contentOf(release: Fields, reveal: boolean): HelmContent {
   }
 }
 
-/** A side is undefined if it does not exist. */
+/** `before` is undefined for an addition, and `after` is undefined for a removal. */
 function changeOf(title: string, before: unknown, after: unknown, mask: Mask): readonly HelmChange[] {
   if (isEqual(before, after)) return []
   if (before === undefined)
@@ -107,7 +107,10 @@ function changeOf(title: string, before: unknown, after: unknown, mask: Mask): r
   return [{ title, change: 'changed', rows: diffLines(compare(mask(before), mask(after, before))) }]
 }
 
-/** Objects and hooks by group, kind, namespace and name, so that a new API version is a change of one object. */
+/**
+ * Indexes objects and hooks by group, kind, namespace and name, so that an API version bump shows as a
+ * change.
+ */
 function indexObjects(release: Fields): {
   readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
   readonly parts: readonly ManifestObjects[]

@@ -1,18 +1,18 @@
-/** Decides which of a release's values can be shown without revealing them. */
+/** Decides which release values are safe to show unmasked. */
 import { at, isMapping, listOf, textAt } from '#shared/kube/index.ts'
 import { type Mask, mapFields, maskValues } from './mask.ts'
 
 const secretPart = /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
 const secretWord =
   /^((db|admin|root|user)?(pass|pwd?)|key|pin(code)?|t?otp|psk|salt|seed|cred|auth|jwt|hmac|dsn)s?$/i
-/** Shorter numbers, like booleans, occur in any configuration file, so they must equal a whole Secret value. */
+/** Booleans and shorter numbers are common, so they are masked only if they equal a whole Secret value. */
 const minEmbeddedLength = 3
 
 const isSecretName = (name: string): boolean =>
   secretPart.test(name) ||
   name.split(/[^a-zA-Z]|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])/).some(word => secretWord.test(word))
 
-/** Shows booleans, numbers and null, unless a key looks secret or the value is in `secretTexts`. */
+/** Shows booleans, numbers and null, unless the key looks sensitive or the value is in `secretValues`. */
 export function valueMask(secretTexts: readonly string[]): Mask {
   const whole = new Set(secretTexts.map(text => text.trim()))
   const numbers = [...new Set(secretTexts.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')

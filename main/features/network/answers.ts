@@ -1,4 +1,4 @@
-/** Answers the queries of the Network view and the CLI. Runs in the network worker. */
+/** Evaluates queries from the Network view and the CLI. Runs in the network worker. */
 import { once } from '#shared/async/index.ts'
 import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
 import { networkProblems } from '#shared/network/checks.ts'
@@ -24,7 +24,7 @@ type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery
 const maxConnections = 250_000
 const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 
-/** Builds the model once, and returns the function that answers queries about it. */
+/** Builds the model once and returns a function that queries it. */
 export function answering(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
   const model = new NetworkModel(inputs)
   const incomplete = incompleteReasons(model)

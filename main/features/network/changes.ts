@@ -1,4 +1,4 @@
-/** The connections that planned changes gain and lose. Runs in the network worker. */
+/** Computes which connections a plan would allow or block. Runs in the network worker. */
 import type { ImpactEffect } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { networkProblems } from '#shared/network/checks.ts'

@@ -13,7 +13,10 @@ function isRelabeling({ before, after }: PlannedChange): boolean {
   )
 }
 
-/** The connections that a plan gains and loses. Null if it changes no network policy or namespace label. */
+/**
+ * Streams the connections that a plan would allow or block. Returns null if the plan changes no network
+ * policy or namespace label.
+ */
 export function networkImpact(
   setup: NetworkSetup,
   planned: PlannedChanges,

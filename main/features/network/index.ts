@@ -1,4 +1,7 @@
-/** Network reachability. The inputs are watched here, and a worker for each stream holds the model. */
+/**
+ * Network reachability. The main process watches the inputs, and each stream has a worker that owns the
+ * model.
+ */
 import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
 import { type NetworkSetup, openNetwork } from './session.ts'
 

@@ -1,4 +1,4 @@
-/** Watches what reachability depends on. Of Pods and workloads, only a few facts are kept. */
+/** Watches the inputs of the reachability model. Stores only the relevant fields of Pods and workloads. */
 import { LRUCache } from 'lru-cache'
 import { FollowedKind, type FollowSetup, factStores, type Sources } from '#main/cluster/live/index.ts'
 import { isNotInDump } from '#shared/errors/index.ts'

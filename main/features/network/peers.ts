@@ -6,7 +6,7 @@ import { findTargets } from '#shared/network/question.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** The allowed peers of a workload, or of the workloads that a policy selects. */
+/** Returns the allowed peers of a workload, or of the workloads that a policy selects. */
 export function peersOf(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
   const found = policy === undefined ? findTargets(model, id) : []

@@ -21,13 +21,13 @@ export interface NetworkSetup {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
-  /** Marks what a snapshot may lack. */
+  /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
 }
 
 const debounceMs = 400
 
-/** Watches the inputs, and has a worker of its own answer the latest query whenever either changes. */
+/** Watches the inputs and reruns the query in a dedicated worker whenever the inputs or query change. */
 export function openNetwork<Result>(
   { contexts, watches, clock, sourcesFor }: NetworkSetup,
   context: ContextId,
@@ -63,7 +63,7 @@ export function openNetwork<Result>(
     },
     compute: sources => {
       const read = reader.read(sourcesFor(context, sources))
-      // Most Pod updates change nothing that matters here.
+      // Most Pod updates do not affect reachability.
       if (read.inputs !== null && !isEqual(read.inputs, inputs)) inputs = read.inputs
       run()
       return read.notes

@@ -2,7 +2,7 @@ import { type ApiClient, isAllowed, type Right } from '#main/cluster/api/index.t
 import type { OperationType } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
-/** What operations need that are no patch of their object. */
+/** Permissions for operations that need something other than `patch` on the object. */
 const needs: Partial<Record<OperationType, Partial<Right>>> = {
   scale: { subresource: 'scale' },
   resize: { subresource: 'resize' },
@@ -16,7 +16,11 @@ const needs: Partial<Record<OperationType, Partial<Right>>> = {
   deleteCollection: { verb: 'deletecollection', name: '' },
 }
 
-/** The right that is lacking, in words; null once one target is allowed: of the others the plan tells. @throws AppError */
+/**
+ * Describes the missing permission, or returns null if at least one target is allowed. The plan reports
+ * errors for the other targets.
+ * @throws AppError
+ */
 export async function denialOf(
   { session }: ApiClient,
   type: OperationType,
@@ -29,7 +33,7 @@ export async function denialOf(
       group,
       resource,
       name,
-      // Requests for a namespace are authorized within it.
+      // Requests for a Namespace object are authorized in that namespace.
       namespace: group === '' && resource === 'namespaces' ? name : namespace,
       ...needs[type],
     }),

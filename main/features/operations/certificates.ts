@@ -8,7 +8,7 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
 
-/** Adds the condition that lets a signer sign, or never. */
+/** Adds an Approved or Denied condition to CertificateSigningRequests. */
 export async function planReview(setup: Setup, targets: Targets, review: Review): Promise<PlannedOperation> {
   const approves = review.type === 'approve'
   requireOperation(
@@ -35,7 +35,7 @@ export async function planReview(setup: Setup, targets: Targets, review: Review)
     }
     const conditions = [...listAt(target.object, 'status', 'conditions'), condition]
     const object = { ...target.object, status: { ...(at(target.object, 'status') as object), conditions } }
-    // As kubectl does: the roles of approvers grant `update`, not `patch`.
+    // Use PUT like kubectl, because approver roles grant `update` but not `patch`.
     return putOf(
       { ...target, object },
       `${review.type} ${name}`,

@@ -12,7 +12,7 @@ type Resize = Extract<Operation, { readonly type: 'resize' }>
 type Container = Containers['containers'][string]
 type Quantities = Readonly<Record<string, string>>
 
-/** Image, environment and resources of single containers, all else as it is. */
+/** Plans changes to the image, environment variables and resources of individual containers. */
 export async function planContainers(
   setup: Setup,
   targets: Targets,
@@ -70,7 +70,10 @@ function reaching({ info }: Setup, { found }: Targets) {
   }
 }
 
-/** Names that containers are merged by: those that stand there. @throws AppError for a name that is none */
+/**
+ * Builds a strategic merge patch keyed by container name.
+ * @throws AppError if a container does not exist
+ */
 function specPatch(target: Target, changes: Readonly<Record<string, Container>>): Record<string, unknown> {
   const spec: Record<string, unknown> = {}
   const lists = ['initContainers', 'containers']
@@ -104,9 +107,9 @@ function containerPatch(container: unknown, { image, env, requests, limits }: Co
 }
 
 /**
- * Variables keep their places and new ones come last, because `$(NAME)` sees only what stands before it. Without
- * the order a server puts new ones first.
- * @throws AppError for a variable that stands twice: the first would be changed, and the last counts
+ * Keeps the existing order and appends new variables, because `$(NAME)` can only reference earlier ones.
+ * Without `$setElementOrder`, the API server puts new variables first.
+ * @throws AppError for a duplicate variable, because the patch changes the first but the last takes effect
  */
 function environmentPatch(container: unknown, env: NonNullable<Container['env']>) {
   const present = listAt(container, 'env').map(variable => textAt(variable, 'name'))
@@ -142,7 +145,7 @@ function resourcesPatch(requests?: Quantities, limits?: Quantities) {
   }
 }
 
-/** An empty text removes one. */
+/** An empty string becomes null, which removes the key in a patch. */
 function removing(quantities: Quantities): Readonly<Record<string, string | null>> {
   return Object.fromEntries(
     Object.entries(quantities).map(([name, text]) => [name, text === '' ? null : text]),
@@ -160,7 +163,7 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
   }
 }
 
-/** Resources of containers of a running pod, without making it anew. */
+/** Plans an in-place resize of a running Pod's containers. */
 export async function planResize(
   setup: Setup,
   targets: Targets,

@@ -6,8 +6,8 @@ import { finalizersOf } from '#shared/kinds/index.ts'
 const sentAtOnce = 4
 
 /**
- * Sends steps that need nothing of each other. Where the server refuses a step because its object is no longer as it
- * was planned for, that is said: the server itself says only that the request has an error.
+ * Sends independent steps concurrently. Reports a failed JSON Patch `test` as a conflict, because the API
+ * server returns only a generic error for it.
  */
 export const sendIndependently: Executor = async (run, steps, signal, indices) => {
   await mapAtOnce(indices, sentAtOnce, async index => {
@@ -30,7 +30,10 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
   })
 }
 
-/** A failed `test` of a JSON patch. Source of its words: apimachinery, pkg/api/errors, NewGenericServerResponse. */
+/**
+ * Detects a failed JSON Patch `test`. The message is from NewGenericServerResponse in apimachinery's
+ * pkg/api/errors.
+ */
 function isTestFailed(
   { contentType, body }: PlannedRequest,
   { status, causes = [], message }: AppErrorBody,

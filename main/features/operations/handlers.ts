@@ -21,11 +21,11 @@ export interface OperationsSources {
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly writes: Pick<Writes, 'plan'>
-  /** Told of what no `AppError` explains. */
+  /** Called with any error that is not an `AppError`. */
   readonly onBug: (error: unknown) => void
 }
 
-/** The `operations` domain. `close` ends the watches of drains that are under way. */
+/** Creates the `operations.*` handlers. `close` stops the watches of active drains. */
 export function createOperations(sources: OperationsSources): {
   readonly handlers: HandlersOf<'operations'>
   close(): void
@@ -49,7 +49,7 @@ export function createOperations(sources: OperationsSources): {
   ): Promise<PlanRequest> => ({
     execute: sendIndependently,
     ...(await planOperation(setupOf(context, resourceOf(context, targets), signal), targets, operation)),
-    // A drain and the deletion of a collection name no origins: they find by themselves what is left.
+    // Drains and collection deletes have no origins, because they list the remaining objects themselves.
     again: (origins, later) =>
       requestOf(
         context,

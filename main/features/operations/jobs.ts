@@ -10,7 +10,7 @@ import { consequence, forEachTarget, type PlannedOperation, patchOf, postOf, tit
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
-/** Stops what starts by itself, or lets it go on: CronJobs, Jobs, and custom kinds that have `spec.suspend`. */
+/** Suspends or resumes CronJobs, Jobs and custom resources that have `spec.suspend`. */
 export async function planSuspend(
   setup: Setup,
   targets: Targets,
@@ -76,10 +76,10 @@ function suspendConsequences({ info }: Setup, targets: readonly Target[], suspen
   }
 }
 
-/** Source of both: kubectl 1.36, pkg/cmd/create/create_job.go. */
+/** Source: kubectl 1.36, pkg/cmd/create/create_job.go. */
 const manually = { 'cronjob.kubernetes.io/instantiate': 'manual' }
 
-/** A Job made of a CronJob now, as `kubectl create job --from` makes it. */
+/** Creates a Job from a CronJob, like `kubectl create job --from`. */
 export async function planTrigger(
   setup: Setup,
   targets: Targets,
@@ -117,7 +117,7 @@ export async function planTrigger(
   }
 }
 
-/** A label of the pods holds it, so that it is shorter than names may be. */
+/** The name is also used as a Pod label value, which is limited to 63 characters. */
 function checkJobName(name: string): void {
   const faults = [...subdomainFaults(name), ...(name.length > 63 ? ['must be no more than 63 bytes'] : [])]
   if (faults.length > 0)
@@ -143,7 +143,7 @@ function jobOf({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>)
         namespace: job.namespace,
         labels: textsAt(template, 'metadata', 'labels') ?? {},
         annotations: { ...textsAt(template, 'metadata', 'annotations'), ...manually },
-        // It blocks no deletion of its CronJob: that would take the right to set its finalizers.
+        // Omit blockOwnerDeletion, which requires permission to update the CronJob's finalizers.
         ownerReferences: [
           {
             apiVersion: object.apiVersion,
@@ -159,7 +159,7 @@ function jobOf({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>)
   )
 }
 
-/** Names of Jobs have at most 63 characters, as have the labels of their pods that hold them. */
+/** Truncates the CronJob name so that the result fits in a 63-character label value. */
 export function jobNameFor(cronJob: string, now: number): string {
   const end = Math.floor(now / 1000).toString(36)
   return `${cronJob.slice(0, 63 - '-manual-'.length - end.length).replace(/[-.]+$/, '')}-manual-${end}`

@@ -13,12 +13,15 @@ import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } f
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
-/** Bytes of all values together. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
+/** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const mostBytes = 1024 * 1024
 
 type Changes = Readonly<Record<string, Uint8Array | null>>
 
-/** Keys with sizes and forms, in the order of their names; no value. @throws AppError for other kinds */
+/**
+ * Lists the keys by name with their size and format, but without values.
+ * @throws AppError unless the target is a ConfigMap or Secret
+ */
 export function keysOf(target: Target): readonly KeyValue[] {
   const isSecret = target.kind === 'Secret'
   return [...valuesOf(target)]
@@ -31,7 +34,7 @@ export function keysOf(target: Target): readonly KeyValue[] {
     .sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
-/** @throws AppError `gone` where there is no such key */
+/** @throws AppError `gone` if the key does not exist */
 export function valueOfKey(target: Target, key: string): Uint8Array {
   const value = valuesOf(target).get(key)
   if (value !== undefined) return value
@@ -57,7 +60,7 @@ function valuesOf({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array
   return values
 }
 
-/** Sets and removes keys, bytes as they are; other keys stay. */
+/** Sets and removes individual keys, preserving their exact bytes. */
 export async function planKeys(
   setup: Setup,
   targets: Targets,
@@ -91,7 +94,8 @@ export async function planKeys(
       keys.map(key => [at(object, 'data', key), at(object, 'binaryData', key)]),
     ]
     return patchOf(target, title, 'merge', patchFor(target.object), {
-      // Others may write other keys; where they wrote these, the old version makes the server refuse it.
+      // Allow concurrent changes to other keys. If these keys changed, keep the old resourceVersion to force
+      // a conflict.
       renewed: live =>
         JSON.stringify(
           patchFor(isDeepStrictEqual(touched(live), touched(target.object)) ? live : target.object),
@@ -110,7 +114,7 @@ function verbFor(keys: readonly string[], set: Changes): string {
   return `${isRemoval ? 'remove' : 'set'} ${keys.slice(0, 5).join(', ')}${keys.length > 5 ? ` and ${keys.length - 5} more` : ''}`
 }
 
-/** @throws AppError for what the server would refuse */
+/** @throws AppError if the object is immutable, a removed key is missing, or the data is too large */
 function checkChange(target: Target, set: Changes): void {
   const name = nameOf(target.kind, target.ref)
   if (target.object.immutable === true)
@@ -129,7 +133,7 @@ function secretPatch(set: Changes) {
   return { data: Object.fromEntries(entries.map(([key, bytes]) => [key, bytes && base64(bytes)])) }
 }
 
-/** Text stands in `data`, all else in `binaryData`; a key is in one of them only. */
+/** UTF-8 text goes in `data` and everything else in `binaryData`. A key cannot be in both. */
 function configPatch({ object }: Target, set: Changes) {
   const data: Record<string, string | null> = {}
   const binaryData: Record<string, string | null> = {}
@@ -146,7 +150,7 @@ function configPatch({ object }: Target, set: Changes) {
   }
 }
 
-/** Also where the key is `__proto__`. */
+/** Unlike assignment, this also works for the key `__proto__`. */
 function define(record: Record<string, string | null>, key: string, value: string | null): void {
   Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true })
 }
@@ -155,7 +159,9 @@ function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
 }
 
-/** Pods that read a ConfigMap or Secret: once when a container starts, or from a volume that follows it. */
+/**
+ * Finds Pods that use a ConfigMap or Secret, either at container start or through an auto-updating volume.
+ */
 export async function podsReading(
   setup: Setup,
   targets: readonly Target[],
@@ -171,7 +177,7 @@ export async function podsReading(
   return { atStart, mounted: podsThat(mounts).filter(pod => !atStart.includes(pod)) }
 }
 
-/** When those who read it see the change. */
+/** Describes when consuming Pods will see the change. */
 async function users(setup: Setup, targets: readonly Target[]) {
   const { atStart, mounted } = await podsReading(setup, targets)
   return [

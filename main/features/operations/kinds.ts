@@ -2,7 +2,7 @@ import { type KindOperation, kindInfo } from '#shared/kinds/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { refusal, type Setup } from './targets.ts'
 
-/** `apps/Deployment`; the core group is empty. */
+/** Returns a key such as `apps/Deployment`, or `/Pod` for the core group. */
 export function kindKey({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string {
   return `${group}/${kind}`
 }

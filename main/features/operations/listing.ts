@@ -15,17 +15,17 @@ interface Asked {
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
-  /** Objects that are read at most. */
+  /** The maximum number of objects to read. */
   readonly most?: number
-  /** Metadata alone: for owners, counts, and what is nobody's business. */
+  /** Reads only metadata, which is enough for owners and counts and avoids fetching sensitive data. */
   readonly isMetadata?: boolean
 }
 
 export interface Listing {
   readonly found: readonly Target[]
-  /** All that there are. */
+  /** Includes objects beyond the limit. */
   readonly total: number
-  /** Not all of it was read: too many, or not to be read (`unreadable`). */
+  /** False if the limit was reached or the list failed (see `unreadable`). */
   readonly isComplete: boolean
   readonly unreadable: string | null
 }
@@ -34,7 +34,7 @@ const pageSize = 500
 const mostByDefault = 5000
 const metadataForm = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'
 
-/** Objects of a kind by its name; none where the server does not have the kind. */
+/** Lists objects by group and kind. Returns an empty list if the kind is not served. */
 export async function listIfReadable(
   setup: Setup,
   { group, kind }: { readonly group: string; readonly kind: string },
@@ -46,7 +46,7 @@ export async function listIfReadable(
     : listKind(setup, info, asked)
 }
 
-/** Objects of a kind, page by page; what cannot be read is said and no error. */
+/** Lists objects with pagination. Reports API errors in `unreadable` instead of throwing. */
 export async function listKind(setup: Setup, info: ResourceInfo, asked: Asked = {}): Promise<Listing> {
   const { namespace = '', most = mostByDefault } = asked
   const found: Target[] = []
@@ -57,7 +57,7 @@ export async function listKind(setup: Setup, info: ResourceInfo, asked: Asked = 
       found.push(...items.map(object => targetOf(info, object)))
       token = next
       if (token !== '' && found.length >= most) {
-        // With a selector the server does not say how many are left.
+        // The API server omits remainingItemCount when a selector is used.
         const left = remaining ?? (await countFrom(setup, info, asked, token))
         return { found, total: found.length + left, isComplete: false, unreadable: null }
       }
@@ -107,7 +107,7 @@ async function readPage(
   }
 }
 
-/** An item of a list carries no kind of its own, and metadata alone that of its form. */
+/** Sets `kind` and `apiVersion`, which list items either omit or report as PartialObjectMetadata. */
 export function targetOf(info: ResourceInfo, object: KubeObject): Target {
   const { group, version, resource } = info
   return {

@@ -20,10 +20,10 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 type Metadata = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
 type Changes = Readonly<Record<string, string | null>>
 
-/** Bytes of all annotations of an object. Source: apimachinery, pkg/api/validation/objectmeta.go. */
+/** The total size of an object's annotations. Source: apimachinery, pkg/api/validation/objectmeta.go. */
 const mostAnnotationBytes = 256 * 1024
 
-/** Changes single labels or annotations; all others stay, whoever writes them meanwhile. */
+/** Patches individual labels or annotations, preserving concurrent changes to other keys. */
 export async function planMetadata(
   setup: Setup,
   targets: Targets,
@@ -50,16 +50,16 @@ export async function planMetadata(
   }
 }
 
-/** A value may be long: the diff shows it whole. */
+/** Truncates long values. The diff shows them in full. */
 function wordsOf(name: string, value: string | null): string {
   if (value === null) return `${name} removed`
   return value.length > 60 ? `${name}=${value.slice(0, 60)}…` : `${name}=${value}`
 }
 
-/** @throws AppError with each name or value that the server would refuse, and its rule */
+/** @throws AppError listing each invalid key or value */
 export function checkPairs(type: Metadata['type'], changes: Changes): void {
   const faults = Object.entries(changes).flatMap(([name, value]) => [
-    // Annotations may have upper case in their names' prefix, which is compared in lower case.
+    // Annotation keys are validated in lowercase, so their prefix can contain uppercase letters.
     ...qualifiedNameFaults(type === 'annotations' ? name.toLowerCase() : name).map(
       fault => `Key ${JSON.stringify(name)}: ${fault}`,
     ),
@@ -70,7 +70,7 @@ export function checkPairs(type: Metadata['type'], changes: Changes): void {
   if (faults.length > 0) throw refusedPairs(`Invalid ${type}.`, faults)
 }
 
-/** @throws AppError with the keys that a ConfigMap or Secret cannot have */
+/** @throws AppError listing the keys that are invalid in a ConfigMap or Secret */
 export function checkKeys(keys: readonly string[]): void {
   const faults = keys.flatMap(key => fileNameFaults(key).map(fault => `Key ${JSON.stringify(key)}: ${fault}`))
   if (faults.length > 0) throw refusedPairs('Invalid keys.', faults)
@@ -97,7 +97,7 @@ function checkSize(name: string, annotations: Changes): void {
     )
 }
 
-/** Objects whose controller selects them by what is changed: it lets go of them, and makes others. */
+/** Warns about objects that would stop matching their controller's selector and be replaced. */
 async function leavers(
   setup: Setup,
   targets: readonly Target[],
@@ -125,7 +125,7 @@ async function selectorOfOwner(
   const controller = await api
     .get({ resource: info, namespace: info.namespaced ? ref.namespace : '', name: owner.name }, signal)
     .catch(unlessCancelled(signal))
-  // ReplicationControllers have a plain map; all others a LabelSelector.
+  // A ReplicationController's selector is a plain map instead of a LabelSelector.
   const selector = at(controller, 'spec', 'selector')
   return selectorAt(info.kind === 'ReplicationController' ? { matchLabels: selector } : selector)
 }
@@ -138,7 +138,7 @@ function isLeaving(selector: LabelSelector, { object }: Target, changes: Changes
   return matchesLabels(selector, before) && !matchesLabels(selector, after)
 }
 
-/** What is not to be read says nothing; what was cancelled stops the planning. */
+/** Turns API errors into null, but rethrows if planning was canceled. */
 function unlessCancelled(signal: AbortSignal) {
   return (error: unknown): null => {
     if (signal.aborted || !(error instanceof AppError)) throw error

@@ -10,7 +10,6 @@ import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } f
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
-/** Lets the scheduler put no more pods on a node, or again. */
 export async function planCordon(
   setup: Setup,
   targets: Targets,
@@ -50,7 +49,7 @@ type Taint = Taints['set'][number]
 
 const formOf = ({ key, value, effect }: Taint): string => `${key}${value === '' ? '' : `=${value}`}:${effect}`
 
-/** Sets and removes taints; of one key and effect there is one. */
+/** Sets and removes taints. A taint is identified by its key and effect. */
 export async function planTaints(
   setup: Setup,
   targets: Targets,
@@ -69,7 +68,7 @@ export async function planTaints(
     const after = changedTaints(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
       throw refusal('NothingToDo', `${nameOf('Node', target.ref)} already has these taints.`)
-    // The list is written whole, and controllers put taints of their own into it at any time.
+    // The patch replaces the whole list, and controllers can add taints at any time.
     const patchFor = (node: KubeObject) => {
       const taints = changedTaints(listAt(node, 'spec', 'taints'), operation)
       return {
@@ -92,7 +91,7 @@ export async function planTaints(
   }
 }
 
-/** Taints keep their place, and the time at which they were added. */
+/** Preserves the order of existing taints, and `timeAdded` unless the value changes. */
 export function changedTaints(
   before: readonly unknown[],
   { set, remove }: Pick<Taints, 'set' | 'remove'>,
@@ -115,7 +114,7 @@ export function changedTaints(
 
 const setValue = ({ value }: Taint) => (value === '' ? {} : { value })
 
-/** Whom a taint with NoExecute drives away: no budget is asked. */
+/** Describes the Pods that NoExecute taints will evict. These evictions ignore PDBs. */
 async function driven(
   setup: Setup,
   nodes: readonly Target[],
@@ -139,7 +138,10 @@ async function driven(
   return [consequence(going.length === 0 && !unread ? 'info' : 'danger', text, going)]
 }
 
-/** Whether a pod stays, however long. Source: k8s.io/api, core/v1/toleration.go, ToleratesTaint. */
+/**
+ * Whether the Pod tolerates the taint indefinitely. Source: ToleratesTaint in k8s.io/api,
+ * core/v1/toleration.go.
+ */
 export function tolerates(pod: unknown, { key, value, effect }: Taint): boolean {
   return listAt(pod, 'spec', 'tolerations').some(toleration => {
     const operator = textAt(toleration, 'operator') || 'Equal'

@@ -20,15 +20,15 @@ import { readTargets, type Setup, type Targets } from './targets.ts'
 import { planToken } from './token.ts'
 
 /**
- * An operation on objects of one kind as requests with their consequences.
- * @throws AppError where it makes no sense for the kind, or for the only object
+ * Plans the requests and side effects of an operation on objects of one kind.
+ * @throws AppError if the operation is invalid for the kind, or for its only target
  */
 export async function planOperation(
   setup: Setup,
   refs: readonly ObjectRef[],
   operation: Operation,
 ): Promise<PlannedOperation> {
-  // What matches a selector is read by the operation itself.
+  // deleteCollection lists its own targets by selector.
   if (operation.type === 'deleteCollection') return planDeleteCollection(setup, operation)
   return planFor(setup, await readTargets(setup, refs), operation)
 }

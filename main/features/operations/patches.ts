@@ -8,7 +8,7 @@ import {
   parsePointer,
 } from '#shared/kube/index.ts'
 
-/** A step of a JSON patch (RFC 6902). */
+/** A JSON Patch operation (RFC 6902). */
 export interface PatchStep {
   readonly op: 'test' | 'add' | 'remove' | 'replace'
   readonly path: string
@@ -18,8 +18,8 @@ export interface PatchStep {
 export type PatchForm = 'json' | 'merge' | 'strategic'
 
 /**
- * Steps that set a field only where it still is as it was read, so that nothing another writer did is lost; its
- * parent must be there. `undefined` removes it.
+ * Sets a field only if it is unchanged since it was read, to avoid overwriting concurrent writes. The parent
+ * must exist. Passing `undefined` removes the field.
  */
 export function replaceIfUnchanged(
   object: unknown,
@@ -33,12 +33,12 @@ export function replaceIfUnchanged(
   return before === undefined ? [] : [test, { op: 'remove', path: pointer }]
 }
 
-/** A field's name as RFC 6901 has it. */
+/** Escapes a JSON Pointer segment (RFC 6901). */
 function escapePointer(name: string): string {
   return name.replaceAll('~', '~0').replaceAll('/', '~1')
 }
 
-/** What a patch asks for, field by field, so that what else comes of it can be told from it. */
+/** Returns the fields that a patch sets and removes, so that they can be distinguished from side effects. */
 export function askedBy(form: PatchForm, patch: unknown): Pick<PlannedRequest, 'intent' | 'dropped'> {
   if (form !== 'json') return { dropped: nullsIn(patch, []).map(formatPath) }
   const steps = patch as readonly PatchStep[]
@@ -56,7 +56,7 @@ function withField(whole: unknown, [field, ...rest]: readonly string[], value: u
   return { ...fields, [field]: withField(fields[field], rest, value) }
 }
 
-/** Places of a merge patch that it removes; items of lists by their name. */
+/** Returns the paths that a merge patch removes. List items are identified by name. */
 function nullsIn(value: unknown, path: FieldPath): readonly FieldPath[] {
   if (value === null) return [path]
   if (Array.isArray(value))

@@ -14,7 +14,7 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Evict = Extract<Operation, { readonly type: 'evict' }>
 
-/** Asks for the end of pods as their budgets allow it. */
+/** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
 export async function planEvict(setup: Setup, targets: Targets, { grace }: Evict): Promise<PlannedOperation> {
   requireOperation(setup, 'evict', 'Only Pods can be evicted.')
   const requests = forEachTarget(setup, targets, 'evict', target => evictionOf(target, grace))
@@ -46,7 +46,7 @@ export function noGrace() {
   )
 }
 
-/** Pods that nothing makes anew. */
+/** Warns about Pods that have no controller to recreate them. */
 export function lonely(pods: readonly Target[]) {
   const alone = pods.filter(({ object }) => mainOwner(object)?.isController !== true)
   if (alone.length === 0) return []
@@ -54,7 +54,7 @@ export function lonely(pods: readonly Target[]) {
   return [consequence('danger', text, alone)]
 }
 
-/** The eviction of the very pod that was read: one that was made anew under its name is not meant. */
+/** The UID precondition prevents evicting a replacement Pod with the same name. */
 export function evictionOf({ ref, kind, object }: Target, grace: number): PlannedRequest {
   const { namespace, name, resource } = ref
   const deleteOptions = {
@@ -82,7 +82,7 @@ export function evictionOf({ ref, kind, object }: Target, grace: number): Planne
   )
 }
 
-/** Puts a pod that waits on a node, past the scheduler. */
+/** Binds pending Pods to a node, bypassing the scheduler. */
 export async function planBind(setup: Setup, targets: Targets, node: string): Promise<PlannedOperation> {
   requireOperation(setup, 'bind', 'Only Pods can be bound to a node.')
   const nodes = setup.api.findKind('', 'Node')

@@ -1,7 +1,7 @@
 import { selectorAt } from '#shared/kinds/index.ts'
 import { type KubeObject, printLabelSelector } from '#shared/kube/index.ts'
 
-/** `spec.selector` of a workload as a request has it. */
+/** Formats a workload's `spec.selector` as a `labelSelector` query parameter. */
 export function printedSelector(workload: KubeObject): string {
   return printLabelSelector(selectorAt(workload, 'spec', 'selector') ?? [])
 }

@@ -8,7 +8,7 @@ import { counted } from '#shared/text/index.ts'
 import { askedBy, type PatchForm } from './patches.ts'
 import type { Setup, Target, Targets } from './targets.ts'
 
-/** An operation as `main/features/writes` takes it. */
+/** A planned operation, ready for the writes module. */
 export interface PlannedOperation {
   readonly title: string
   readonly requests: readonly PlannedRequest[]
@@ -17,7 +17,6 @@ export interface PlannedOperation {
   readonly execute?: Executor
 }
 
-/** Name under which the server notes what Gatehouse writes. */
 const fieldManager = 'gatehouse'
 
 type Extra = Partial<PlannedRequest>
@@ -28,7 +27,7 @@ const contentTypes: Readonly<Record<PatchForm, string>> = {
   strategic: 'application/strategic-merge-patch+json',
 }
 
-/** A patch of one object, or of a subresource. */
+/** Builds a PATCH request for an object or subresource. */
 export function patchOf(
   { ref, kind }: Pick<Target, 'ref' | 'kind'>,
   title: string,
@@ -56,7 +55,7 @@ export function patchOf(
   }
 }
 
-/** An object sent to a collection or to a subresource that takes one. */
+/** Builds a POST request for a collection or subresource. */
 export function postOf(
   place: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'path'>,
   body: unknown,
@@ -73,7 +72,7 @@ export function postOf(
   }
 }
 
-/** A whole object sent to a subresource of its own; the version in it keeps what others wrote since. */
+/** Builds a PUT request for a subresource. The object's resourceVersion guards against concurrent writes. */
 export function putOf(
   { ref, kind, object }: Target,
   title: string,
@@ -85,8 +84,8 @@ export function putOf(
 }
 
 /**
- * Requests for each target; one that is refused keeps its place in the plan, with the reason.
- * @throws AppError where there is a single target, and it is refused
+ * Builds one request per target. A rejected target stays in the plan with its error.
+ * @throws AppError if the only target is rejected
  */
 export function forEachTarget<T extends Target>(
   { info }: Setup,
@@ -108,12 +107,12 @@ export function forEachTarget<T extends Target>(
 function refused(ref: ObjectRef, kind: string, verb: string, problem: AppErrorBody): PlannedRequest {
   const title = `${verb} ${nameOf(kind, ref)}`
   const nothing = patchOf({ ref, kind }, title, 'merge', {}, { origin: refKey(ref) })
-  // What is as wished already is no failure: the dry run finds it unchanged.
+  // A target that is already in the desired state is not an error. The dry run reports it as unchanged.
   if (problem.reason === 'NothingToDo') return { ...nothing, warnings: [problem.message] }
   return { ...nothing, dryRun: 'none', problem }
 }
 
-/** `Restart Deployment shop/web`, `Restart 3 Deployments`. */
+/** Formats a title such as "Restart Deployment shop/web" or "Restart 3 Deployments". */
 export function titleOf(verb: string, { info }: Setup, refs: readonly ObjectRef[]): string {
   const [first] = refs
   const what =
@@ -123,7 +122,7 @@ export function titleOf(verb: string, { info }: Setup, refs: readonly ObjectRef[
   return `${verb} ${what}`
 }
 
-/** Objects that a consequence names, at most. */
+/** The maximum number of objects listed in a consequence. */
 const mostNamed = 200
 
 export function consequence(
@@ -140,7 +139,7 @@ export function consequence(
   }
 }
 
-/** A consequence, where there are objects that it concerns. */
+/** Returns no consequence if `objects` is empty. */
 export function concerning(
   objects: readonly Target[],
   severity: Consequence['severity'],

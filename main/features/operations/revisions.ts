@@ -7,14 +7,13 @@ import { refusal, type Setup, type Target } from './targets.ts'
 
 export interface KnownRevision {
   readonly revision: number
-  /** Of the ReplicaSet or ControllerRevision that keeps it. */
+  /** The name of the ReplicaSet or ControllerRevision. */
   readonly name: string
   readonly at: number
-  /** Annotation `kubernetes.io/change-cause`; empty where there is none. */
+  /** The `kubernetes.io/change-cause` annotation, or '' if unset. */
   readonly cause: string
   readonly images: readonly string[]
   readonly isCurrent: boolean
-  /** The pod template as it was. */
   readonly template: Readonly<Record<string, unknown>>
 }
 
@@ -22,9 +21,8 @@ export const changeCause = 'kubernetes.io/change-cause'
 const deploymentRevision = 'deployment.kubernetes.io/revision'
 
 /**
- * Revisions that a workload can go back to, newest first: of a Deployment its ReplicaSets, of a StatefulSet or
- * DaemonSet its ControllerRevisions.
- * @throws AppError for other kinds, and where they cannot be read
+ * Lists the revisions that a workload can roll back to, newest first.
+ * @throws AppError if the kind has no revisions or they cannot be listed
  */
 export async function listRevisions(setup: Setup, target: Target): Promise<readonly KnownRevision[]> {
   requireOperation(setup, 'rollBack', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
@@ -45,7 +43,10 @@ export async function listRevisions(setup: Setup, target: Target): Promise<reado
   )
 }
 
-/** Servers of another version may have filled in more since: then the newest is the present one, once it is observed. */
+/**
+ * Defaults from another server version can prevent an exact template match. In that case, the newest revision
+ * is current once the controller has observed the generation.
+ */
 function withCurrent({ object }: Target, revisions: readonly KnownRevision[]): readonly KnownRevision[] {
   const isObserved = numberAt(object, 'status', 'observedGeneration') === object.metadata.generation
   if (!isObserved || revisions.some(({ isCurrent }) => isCurrent)) return revisions
@@ -81,7 +82,7 @@ function revisionOf(object: KubeObject, present: unknown): readonly KnownRevisio
   ]
 }
 
-/** Without what a ReplicaSet adds to it, or what makes a ControllerRevision a patch. */
+/** Strips the `pod-template-hash` label and the `$patch` directive. */
 function templateOf(value: unknown): Readonly<Record<string, unknown>> | null {
   if (!isMapping(value)) return null
   const { $patch: _directive, ...template } = value

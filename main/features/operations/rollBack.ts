@@ -8,7 +8,10 @@ import { changeCause, type KnownRevision, listRevisions } from './revisions.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
-/** Back to the pod template of a revision; 0: the one before. It becomes the newest revision. */
+/**
+ * Restores the Pod template of a revision, which becomes the newest one. Revision 0 means the previous
+ * revision.
+ */
 export async function planRollBack(
   setup: Setup,
   targets: Targets,
@@ -36,7 +39,7 @@ export async function planRollBack(
   }
 }
 
-/** @throws AppError where there is no such revision, or it is the present one */
+/** @throws AppError if the revision does not exist or is already current */
 function wanted(target: Target, revisions: readonly KnownRevision[], revision: number): KnownRevision {
   const name = nameOf(target.kind, target.ref)
   if (at(target.object, 'spec', 'paused') === true)
@@ -70,7 +73,7 @@ function rollBack(target: Target, { revision, template, cause }: KnownRevision):
   return patchOf(target, title, 'json', steps)
 }
 
-/** The cause of a change belongs to its revision, so that it goes back too, as with kubectl. */
+/** Like kubectl, also restores the revision's change-cause annotation. */
 function causeSteps({ object, kind }: Target, cause: string): readonly PatchStep[] {
   const annotations = textsAt(object, 'metadata', 'annotations')
   const present = annotations?.[changeCause] ?? ''

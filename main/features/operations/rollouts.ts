@@ -14,12 +14,12 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
 
-/** References of all that was asked for, also of what is not there. */
+/** Returns the references of all targets, including missing ones. */
 export function refsOf({ found, missing }: Targets) {
   return [...found, ...missing].map(({ ref }) => ref)
 }
 
-/** Makes all pods anew, as `kubectl rollout restart` does: by an annotation of the template. */
+/** Replaces all Pods by annotating the template, like `kubectl rollout restart`. */
 export async function planRestart(setup: Setup, targets: Targets): Promise<PlannedOperation> {
   requireOperation(setup, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
@@ -40,7 +40,7 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
   }
 }
 
-/** What a change of the template means for the pods that run. */
+/** Describes how a template change affects running Pods. */
 export function restartConsequences(targets: readonly Target[]): readonly Consequence[] {
   const said = [
     [isOnHold, 'warning', 'Pods will not be replaced while the rollout is paused.'],
@@ -74,13 +74,13 @@ const isWaiting = ({ object }: Target): boolean =>
   textAt(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
 const isStopped = ({ object }: Target): boolean => numberAt(object, 'spec', 'replicas') === 0
 const isRecreated = ({ object }: Target): boolean => textAt(object, 'spec', 'strategy', 'type') === 'Recreate'
-/** A Deployment starts the new pod first, unless it may have none more than it wants. */
+/** A Deployment starts the new Pod first unless maxSurge is 0. */
 const isSingle = ({ object, kind }: Target): boolean =>
   numberAt(object, 'spec', 'replicas') === 1 &&
   (kind === 'StatefulSet' ||
     [0, '0', '0%'].includes(at(object, 'spec', 'strategy', 'rollingUpdate', 'maxSurge') as number | string))
 
-/** Holds back, or lets go on, what a Deployment does about a changed template. */
+/** Pauses or resumes a Deployment's rollout. */
 export async function planPause(setup: Setup, targets: Targets, pauses: boolean): Promise<PlannedOperation> {
   const verb = pauses ? 'pause' : 'resume'
   requireOperation(setup, verb, `Only Deployments can be ${verb}d.`)

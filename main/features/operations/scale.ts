@@ -29,7 +29,7 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Scale = Extract<Operation, { readonly type: 'scale' }>
 
-/** Kinds without the subresource whose number of pods people look for, and where it is. */
+/** Hints for kinds that users may try to scale but that have no scale subresource. */
 const elsewhere: Readonly<Record<string, string>> = {
   'apps/DaemonSet': 'A DaemonSet runs one Pod on each eligible node.',
   'batch/Job': 'Set spec.parallelism to change the number of Pods in a Job.',
@@ -37,7 +37,7 @@ const elsewhere: Readonly<Record<string, string>> = {
   '/Pod': 'Scale the workload that owns the Pod instead.',
 }
 
-/** Sets the number of replicas of anything that has the subresource `scale`, custom resources too. */
+/** Sets the replica count of any kind with a `scale` subresource, including custom resources. */
 export async function planScale(
   setup: Setup,
   targets: Targets,
@@ -92,7 +92,9 @@ function replicasOf(scale: unknown): number {
   return numberAt(scale, 'spec', 'replicas') ?? 0
 }
 
-/** Somebody else's scaling since then makes the server refuse it. The field is absent where there are none. */
+/**
+ * The patch fails if another client has scaled the object since. Zero replicas are stored as a missing field.
+ */
 function scaleSteps(scale: unknown, replicas: number): readonly PatchStep[] {
   if (at(scale, 'spec') === undefined) return [{ op: 'add', path: '/spec', value: { replicas } }]
   return replaceIfUnchanged(scale, ['spec', 'replicas'], replicas)
@@ -112,7 +114,7 @@ function toNothing(
   )
 }
 
-/** Data that goes with replicas, and controllers that have a number of their own. */
+/** Warns about PVCs deleted on scale-down, and owners that may revert the replica count. */
 export function sideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
   const losing = targets.filter(
     ({ object }) =>
@@ -135,7 +137,7 @@ export function sideEffects(targets: readonly Target[], replicas: number): reado
   ]
 }
 
-/** What HorizontalPodAutoscalers of the targets will make of it. */
+/** Describes how the targets' HorizontalPodAutoscalers will react. */
 async function autoscaling(
   setup: Setup,
   targets: readonly Target[],
@@ -164,7 +166,7 @@ function isOf(scaler: KubeObject, { ref, kind }: Target): boolean {
   )
 }
 
-/** Source of the rules: kubernetes, pkg/controller/podautoscaler/horizontal.go, reconcileAutoscaler. */
+/** Source: reconcileAutoscaler in kubernetes/pkg/controller/podautoscaler/horizontal.go. */
 function autoscalerText({ object }: Target, replicas: number): readonly ['info' | 'warning', string] {
   const least = numberAt(object, 'spec', 'minReplicas') ?? 1
   const most = numberAt(object, 'spec', 'maxReplicas') ?? least

@@ -4,20 +4,19 @@ import { type Clock, mapAtOnce } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 
-/** What planning an operation needs. */
 export interface Setup {
   readonly api: ApiClient
-  /** Kind of the targets. */
+  /** The resource type of the targets. */
   readonly info: ResourceInfo
   readonly clock: Clock
   readonly watches: Pick<Watches, 'objects'>
-  /** Ends the planning. */
+  /** Cancels planning. */
   readonly signal: AbortSignal
-  /** Aborted when the program ends. */
+  /** Aborted when the app shuts down. */
   readonly closing: AbortSignal
 }
 
-/** An object that something is to be done to, as it is live. */
+/** The live object that an operation applies to. */
 export interface Target {
   readonly ref: ObjectRef
   readonly kind: string
@@ -26,11 +25,10 @@ export interface Target {
 
 export interface Targets {
   readonly found: readonly Target[]
-  /** Those that cannot be read, with the reason. */
+  /** Targets that could not be read. */
   readonly missing: readonly { readonly ref: ObjectRef; readonly error: AppErrorBody }[]
 }
 
-/** Reads under way at once. */
 const readsAtOnce = 8
 
 /** @throws AppError */
@@ -38,7 +36,7 @@ export async function readTarget({ api, info, signal }: Setup, ref: ObjectRef): 
   return { ref, kind: info.kind, object: await api.get(ref, signal) }
 }
 
-/** @throws AppError for a single object, and where reading was cancelled */
+/** @throws AppError if the only target cannot be read, or if canceled */
 export async function readTargets(setup: Setup, refs: readonly ObjectRef[]): Promise<Targets> {
   if (refs.length === 1 && refs[0] !== undefined)
     return { found: [await readTarget(setup, refs[0])], missing: [] }
@@ -56,7 +54,6 @@ export async function readTargets(setup: Setup, refs: readonly ObjectRef[]): Pro
   }
 }
 
-/** What makes no sense for an object, in words. */
 export function refusal(reason: string, message: string): AppError {
   return new AppError({ kind: 'invalid', reason, message })
 }

@@ -10,11 +10,14 @@ import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Token = Extract<Operation, { readonly type: 'token' }>
 
-/** Source of both: kubernetes, pkg/apis/authentication/validation. */
+/** Limits from kubernetes/pkg/apis/authentication/validation. */
 const leastSeconds = 600
 const mostSeconds = 2 ** 32
 
-/** A token for a service account. Servers issue one whatever they are asked, so that nothing is tried beforehand. */
+/**
+ * Plans a TokenRequest for a ServiceAccount. Skips the dry run, because the API server would issue a token
+ * anyway.
+ */
 export async function planToken(setup: Setup, targets: Targets, token: Token): Promise<PlannedOperation> {
   requireOperation(setup, 'token', 'Tokens can be created only for ServiceAccounts.')
   const { seconds, boundPod, audiences } = token
@@ -67,7 +70,7 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
   }
 }
 
-/** @throws AppError where the pod is none of the account's */
+/** @throws AppError if the Pod uses a different ServiceAccount */
 async function readPod(
   { api, signal }: Setup,
   account: Target | undefined,

@@ -8,14 +8,17 @@ import { type KubeObject, type Resource, textAt } from '#shared/kube/index.ts'
 /** Decodes a caBundle (base64 of PEM blocks); never throws. */
 export type Decode = (caBundle: string) => CertificateBundle
 
-/** The certificate of a bundle that lasts longest, for a bundle lives as long as that; null for none. */
+/**
+ * A bundle is valid until its last certificate expires, so only that one is kept. Null if none can be
+ * decoded.
+ */
 interface BundleFact {
-  /** Of the object that holds the bundle. */
+  /** The name of the object that contains the bundle. */
   readonly name: string
   readonly certificate: Omit<CertificatePlace, 'place' | 'ref' | 'name'> | null
 }
 
-/** Those that last the shortest come first; more than these nobody reads. */
+/** Only the certificates that expire soonest are shown. */
 const mostShown = 200
 
 /** @returns null for an empty bundle */
@@ -105,7 +108,7 @@ function connectionCertificate(
   return read === null ? [] : [{ place, ref: null, name, ...read }]
 }
 
-/** The first certificate of a PEM text, or of DER bytes; null for what is none. */
+/** Parses the first certificate in PEM text or DER bytes. Returns null if it is invalid. */
 export function readCertificate(
   certificate: Uint8Array | string,
 ): Omit<CertificatePlace, 'place' | 'ref' | 'name'> | null {
@@ -118,7 +121,7 @@ export function readCertificate(
       notAfter: Date.parse(validTo) || 0,
     }
   } catch {
-    return null // of the cluster's making: whoever shows it says that it cannot be read
+    return null // Callers handle unreadable certificates.
   }
 }
 

@@ -1,4 +1,4 @@
-/** What the API server's health checks and certificates add to the problem list. */
+/** Reports failed API server health checks and expiring certificates to the problem list. */
 import { commonName, spanInWords } from '#shared/admission/model/certificates.ts'
 import type { CertificatePlace, ControlPlane, FailureReport, HealthReport } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
@@ -24,7 +24,7 @@ export function controlPlaneFailures({ health, certificates }: ControlPlane, now
   }
 }
 
-/** `/livez` and `/readyz` share most checks, so they make one row. */
+/** `/livez` and `/readyz` share most checks, so they are reported as one failure. */
 function healthFailures(reports: readonly HealthReport[]): readonly Failure[] {
   const failed = reports.filter(({ state }) => state === 'bad')
   if (failed.length === 0) return []

@@ -1,9 +1,9 @@
-/** Filters of lists are cut off beyond this (`tables.view`). */
+/** `tables.view` truncates longer filters. */
 const longestFilter = 900
 
 /**
- * The filter of a list under which a column is one of some values; null where no filter can say so:
- * values that hold what separates them, or too many of them.
+ * Builds a table filter that matches any of the values in a column. Returns null if a value contains a
+ * delimiter or the filter would be too long.
  */
 export function equalFilter(column: string, ...values: readonly string[]): string | null {
   if (values.length === 0 || values.some(value => /[|"]/.test(value))) return null

@@ -5,12 +5,12 @@ import type { HealthCheck, HealthReport, ServerFacts } from '#shared/ipc/index.t
 import { textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
-/** The endpoints give no watch: they are asked again this often in milliseconds while somebody looks. */
+/** The health endpoints cannot be watched, so they are polled while the view is open. */
 const askEvery = 30_000
 const timeout = 10_000
 const paths = ['/livez', '/readyz'] as const
 
-/** What the server says of itself: health by check, version and platform. */
+/** Polls the API server's health checks, version and platform. */
 export class ServerHealth {
   readonly #api: ApiClient
   readonly #clock: Clock
@@ -57,7 +57,7 @@ export class ServerHealth {
     this.#ended.abort()
   }
 
-  /** The endpoints share most checks, so they take turns while both pass. */
+  /** The endpoints share most checks, so alternate between them while both pass. */
   get #due(): readonly HealthReport[] {
     const oldestFirst = this.#reports.toSorted((a, b) => a.checkedAt - b.checkedAt)
     return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
@@ -127,7 +127,7 @@ export class ServerHealth {
 
 function expected(error: unknown): AppError {
   if (isAppError(error)) return error
-  // The signal of an overview that was closed.
+  // Other errors come from the abort signal when the view closes.
   return new AppError({ kind: 'cancelled', message: String(error) })
 }
 

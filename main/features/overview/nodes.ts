@@ -12,7 +12,7 @@ import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { equalFilter } from './filters.ts'
 import { worstFirst } from './workloads.ts'
 
-/** What is kept of a node. Texts are as the server's Table prints them, so that filters fit. */
+/** Values match the API server's Table output, so that they can be used in list filters. */
 export interface NodeFact {
   readonly name: string
   /** `Ready`, `NotReady,SchedulingDisabled`, … */
@@ -20,13 +20,13 @@ export interface NodeFact {
   readonly state: HealthState
   readonly roles: string
   readonly version: string
-  /** Types of the conditions that are true and should not be: `MemoryPressure`, … */
+  /** The types of unhealthy conditions that are true, such as `MemoryPressure`. */
   readonly pressures: readonly string[]
 }
 
 const rolePrefix = 'node-role.kubernetes.io/'
 
-/** As `printNode` of k8s.io/kubernetes/pkg/printers/internalversion has it. */
+/** Mirrors `printNode` in k8s.io/kubernetes/pkg/printers/internalversion. */
 export function readNode({ name, object }: Received): NodeFact {
   return {
     name,

@@ -35,7 +35,7 @@ interface Opened {
   isSynced: boolean
 }
 
-/** Streams that the test feeds; counts what is open. */
+/** Fake watches that the test feeds by hand. */
 class ManualWatches implements Pick<Watches, 'share'> {
   readonly open = new Map<string, Opened>()
 

@@ -11,9 +11,8 @@ const mostSecrets = 5000
 const mostNamed = 50
 
 /**
- * The certificates of TLS Secrets. The server is asked for Secrets of that type alone; of each, only
- * `tls.crt` is looked at, and nothing but names and dates is kept.
- * @throws AppError when they may not be listed
+ * Lists the certificates in TLS Secrets. Reads only `tls.crt`, and keeps only names and dates.
+ * @throws AppError if the Secrets cannot be listed
  */
 export async function tlsSecrets(api: ApiClient, signal: AbortSignal): Promise<TlsSecretCertificates> {
   const items: CertificatePlace[] = []

@@ -50,10 +50,10 @@ function tallyOf(fact: string, count: number, { kind, noHealth = '' }: CountedKi
 }
 
 const weight = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as const
-/** A state that nobody foresaw may come from the cluster; more than these are summed up. */
+/** Clusters can report arbitrary statuses. Those beyond this limit are grouped as "other". */
 const mostStates = 24
 
-/** The objects of a kind by state, the worst first. */
+/** Counts a kind's objects by state, worst first. */
 export function talliesOf(followed: FollowedKind<string>, kind: CountedKind): KindTallies {
   const tallies = [...followed.counts].map(([fact, count]) => tallyOf(fact, count, kind))
   return { source: followed.source(), total: followed.total, tallies: worstFirst(tallies) }

@@ -3,7 +3,7 @@ import { type LabelSelector, matchesLabels, parseLabelSelector } from '#shared/k
 import type { ObjectEntry } from './protobuf.ts'
 
 export interface Query {
-  /** Lowercase. Each word must match the object's name, kind or namespace. */
+  /** Lowercase. Each keyword must match the object's name, kind or namespace. */
   readonly words: readonly string[]
   readonly selector: LabelSelector
   /** Why the text is invalid. Empty for a valid query. */
@@ -16,7 +16,7 @@ export const noMatch: number = matchTypes.length
 
 const maxWords = 8
 
-/** Splits a text such as `deploy/web tier in (a, b)` into words and a label selector. */
+/** Splits a query such as `deploy/web tier in (a, b)` into keywords and a label selector. */
 export function parseQuery(text: string): Query {
   const compact = text.replace(/\s+/g, ' ').replace(/ ?(,|!=|==?) ?/g, '$1')
   const terms = compact.match(/(?: (?:not)?in ?\([^)]*\)?|\S)+/g) ?? []
@@ -36,8 +36,8 @@ function invalid(error: string): Query {
 }
 
 /**
- * Returns a function that rates the objects of one kind: an index into `matchTypes`, or `noMatch`.
- * Words that name the kind or namespace only narrow the search, so the name or labels must match too.
+ * Returns a function that scores an object as an index into `matchTypes`, or `noMatch`. Keywords that name
+ * the kind or namespace only narrow the search, so the name or labels must also match.
  */
 export function matcherFor(
   { words, selector }: Query,

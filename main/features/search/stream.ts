@@ -108,7 +108,7 @@ export class SearchStream implements OpenState<string, SearchResults> {
     return { text, error: '', hits, total, pending: pendingRanks.length, isBestFinal, skipped }
   }
 
-  /** Follows contexts as they open, connect and close. Returns the preferred context first. */
+  /** Tracks contexts as they open, connect and close. Returns the preferred context first. */
   #syncSources(): readonly Source[] {
     const { contexts, cache, params } = this.#setup
     const open = contexts.sessions

@@ -23,7 +23,7 @@ function firstValue<Value>(stream: OpenState<never, Value>): Value {
   return value
 }
 
-/** One line for each active item, those that are hardest to repeat first. Empty if nothing is active. */
+/** Returns one line per active item, starting with the work that is hardest to redo. */
 export function describeActiveWork(
   work: Work,
   contextName: (context: ContextId) => string,

@@ -2,22 +2,21 @@ import { isAbsolute, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { linkScheme } from './links.ts'
 
-/** What a start of the program asks for. */
+/** The links and files that the app was launched with. */
 export interface Handed {
-  /** Deep links, unchecked. */
+  /** Deep links, not yet validated. */
   readonly links: readonly string[]
   /** Absolute paths. */
   readonly paths: readonly string[]
 }
 
-/** More than this many at once is a mistake, or worse. */
+/** Guards against accidental or malicious floods of arguments. */
 const mostHanded = 50
 
 /**
- * Links and paths among the arguments of the program. Switches, of ours, of Chromium and of the
- * system (`-psn_…`), are left out.
- * @param args without the program and, unpackaged, without the project's folder
- * @param folder the working directory that relative paths start from
+ * Extracts links and paths from the command line. Ignores app, Chromium and OS switches such as `-psn_…`.
+ * @param args excludes the executable and, when unpackaged, the project folder
+ * @param cwd the base for relative paths
  */
 export function handedBy(args: readonly string[], folder: string): Handed {
   const links: string[] = []
@@ -32,7 +31,7 @@ export function handedBy(args: readonly string[], folder: string): Handed {
   return { links: links.slice(0, mostHanded), paths: paths.slice(0, mostHanded) }
 }
 
-/** Files are handed over as URLs by some Linux desktops. */
+/** Some Linux desktops pass files as URLs. */
 function pathOfUrl(url: string): readonly string[] {
   try {
     return [fileURLToPath(url)]
@@ -41,7 +40,7 @@ function pathOfUrl(url: string): readonly string[] {
   }
 }
 
-/** What a second instance passed on; null when it is nothing of ours. */
+/** Validates the data sent by a second instance. Returns null if it is malformed. */
 export function parseHanded(value: unknown): Handed | null {
   if (typeof value !== 'object' || value === null || !('links' in value) || !('paths' in value)) return null
   const { links, paths } = value

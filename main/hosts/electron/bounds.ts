@@ -1,6 +1,6 @@
 import { tryParseJson } from '#shared/kube/index.ts'
 
-/** A rectangle in the device-independent pixels of the whole desktop. */
+/** A rectangle in desktop coordinates, in device-independent pixels. */
 export interface Rectangle {
   readonly x: number
   readonly y: number
@@ -8,15 +8,15 @@ export interface Rectangle {
   readonly height: number
 }
 
-/** How the window was left. */
+/** The window state that is saved between sessions. */
 export interface WindowState {
-  /** Where it is when not maximised. */
+  /** The bounds when not maximized. */
   readonly bounds: Rectangle
   readonly isMaximised: boolean
 }
 
 export interface WindowPlace {
-  /** Without a position the system chooses one. */
+  /** If omitted, the OS chooses the position. */
   readonly x?: number
   readonly y?: number
   readonly width: number
@@ -31,13 +31,13 @@ const minSize = { width: 640, height: 480 } as const
 const cascadeOffset = 32
 const firstSize = { width: 1400, height: 900 } as const
 
-/** So much of the window's top edge must be on a display, for a hand to get hold of it. */
+/** How much of the title bar must be on screen for the user to drag the window. */
 const grip = { width: 120, height: 32 } as const
 
 /**
- * Where to open the window: as it was left when its display is still there, else of that size
- * where the system puts it. Never larger than the work area.
- * @param displays work areas, the primary one first
+ * Restores the saved bounds, clamped to the work area. If the saved position is off screen, only the size is
+ * restored.
+ * @param displays work areas, primary display first
  */
 export function placeOf(state: WindowState | null, displays: readonly Rectangle[]): WindowPlace {
   const primary = displays[0] ?? { x: 0, y: 0, ...firstSize }
@@ -76,7 +76,7 @@ function isInReach(bounds: Rectangle, area: Rectangle): boolean {
   )
 }
 
-/** The state that the text of a file holds; null when it holds none. */
+/** Returns null if the text is not a valid window state. */
 export function parseWindowState(text: string): WindowState | null {
   const value = tryParseJson(text)
   if (typeof value !== 'object' || value === null || !('bounds' in value)) return null

@@ -3,12 +3,12 @@ import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 import { QuitGuard } from './quitGuard.ts'
 
-/** The engine gets this long to let go of its connections, in milliseconds. */
+/** Time allowed for the engine to close its connections. */
 const closingLimit = 3000
 
 /**
- * Asks before quitting while work is active. A downloaded update is installed only after the app quits.
- * @param reveal brings a window forward for the question
+ * Prompts before quitting while work is active. A downloaded update is installed only after the app quits.
+ * @param reveal brings a window to the front for the prompt
  */
 export function guardQuit(activeWork: () => readonly string[], reveal: () => void): QuitGuard {
   const confirm = async (work: readonly string[]): Promise<boolean> => {
@@ -27,7 +27,7 @@ export function guardQuit(activeWork: () => readonly string[], reveal: () => voi
     if (!guard.mayQuit()) event.preventDefault()
   })
   app.on('window-all-closed', () => guard.allWindowsClosed())
-  // A question must not hold up a shutdown or a signal. Windows emits no `before-quit` at shutdown.
+  // The prompt must not block an OS shutdown or a signal. Windows emits no `before-quit` at shutdown.
   powerMonitor.on('shutdown', () => guard.quitWithoutAsking())
   if (process.platform !== 'win32')
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'])
@@ -35,7 +35,7 @@ export function guardQuit(activeWork: () => readonly string[], reveal: () => voi
   return guard
 }
 
-/** Ends the program only when `close` is done, or has had its time. */
+/** Delays quitting until `close` completes or times out. */
 export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): void {
   let state: 'open' | 'closing' | 'closed' = 'open'
   app.on('will-quit', event => {

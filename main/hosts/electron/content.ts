@@ -1,11 +1,10 @@
-/** So many bytes of a file are enough to tell what it is. */
+/** Number of bytes read to detect a file's type. */
 export const headSize = 64 * 1024
 
 /**
- * Tells a kubeconfig from everything else by its first bytes. `kind: Config` of another API
- * version (Gatekeeper and OpenShift have one) is an object; a kubeconfig may lack kind and
- * apiVersion, as kubectl reads it all the same.
- * @param head the first bytes of the file, up to `headSize`; cut anywhere
+ * Detects whether a file is a kubeconfig. Gatekeeper and OpenShift also use `kind: Config`, with other API
+ * versions. kubectl accepts a kubeconfig without `kind` and `apiVersion`.
+ * @param head up to `headSize` leading bytes, possibly truncated mid-token
  */
 export function contentOf(head: Uint8Array): 'kubeconfig' | 'objects' {
   if (isArchive(head)) return 'objects'
@@ -19,7 +18,7 @@ export function contentOf(head: Uint8Array): 'kubeconfig' | 'objects' {
   return keys.has('clusters') && (keys.has('contexts') || keys.has('users')) ? 'kubeconfig' : 'objects'
 }
 
-/** gzip, zip, bzip2, xz, zstd, or a tar with its mark. */
+/** Checks the magic numbers of gzip, zip, bzip2, xz, zstd and tar. */
 function isArchive(head: Uint8Array): boolean {
   const starts = [
     [0x1f, 0x8b],
@@ -32,7 +31,7 @@ function isArchive(head: Uint8Array): boolean {
   return new TextDecoder('latin1').decode(head.subarray(257, 262)) === 'ustar'
 }
 
-/** Keys at the outermost level of the first document, with the value where it is on their line. */
+/** Returns the top-level keys of the first document, with their inline values. */
 function keysOfYaml(text: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   for (const line of text.split(/\r?\n/)) {
@@ -45,7 +44,7 @@ function keysOfYaml(text: string): ReadonlyMap<string, string> {
   return keys
 }
 
-/** The same of a JSON object that may be cut: strings and brackets are followed, nothing is parsed. */
+/** Returns the top-level keys and string values. Scans tokens because the JSON may be truncated. */
 function keysOfJson(text: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   let depth = 0

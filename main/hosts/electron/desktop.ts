@@ -28,7 +28,7 @@ export interface DesktopEngine {
   readonly handlers: EngineHandlers
   readonly log: RouterLog
   readonly settings: ReadonlyObservable<Settings>
-  /** Whether a forward of ours listens on a port of this machine. */
+  /** Whether an active port forward listens on this local port. */
   isForwarded(port: number): boolean
   readonly signIns: {
     readonly running: ReadonlyObservable<readonly RunningSignIn[]>
@@ -40,9 +40,9 @@ export interface DesktopEngine {
 }
 
 export interface DesktopOptions {
-  /** Folder of the built product, with `renderer` and `preload` in it. */
+  /** The build output folder, which contains `renderer` and `preload`. */
   readonly dist: string
-  /** Gatehouse's own folder. */
+  /** The app's settings folder. */
   readonly folder: string
   /** Builds the engine once the app is ready. */
   readonly engine: (version: string) => Promise<DesktopEngine>
@@ -90,7 +90,7 @@ export function runDesktop(options: DesktopOptions): void {
     .catch(fail)
 }
 
-/** What must be settled before the app is ready. */
+/** Setup that must run before the app is ready. */
 function prepare(folder: string): void {
   app.setName('Gatehouse')
   app.setAppUserModelId('gatehouse.client')
@@ -99,7 +99,7 @@ function prepare(folder: string): void {
     applicationVersion: app.getVersion(),
     copyright: 'The Gatehouse authors, Apache-2.0',
   })
-  // Chromium's own files stand beside ours, not among them.
+  // Keep Chromium's profile separate from the app's own files.
   const profile = join(folder, 'browser')
   mkdirSync(profile, { recursive: true, mode: 0o700 })
   app.setPath('userData', profile)

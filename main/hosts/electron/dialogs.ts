@@ -2,7 +2,7 @@ import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
 
 let defaultParent = async (): Promise<BrowserWindow | null> => null
 
-/** Sets how to find the window for a dialog that concerns the whole app. */
+/** Sets the function that finds the parent window for app-wide dialogs. */
 export function setDefaultDialogParent(find: () => Promise<BrowserWindow | null>): void {
   defaultParent = find
 }

@@ -4,8 +4,9 @@ import { AppError } from '#shared/errors/index.ts'
 const maxLength = 2081
 
 /**
- * Parses a link from a terminal. The result is what the user confirms and what is opened, with its host in
- * Punycode and its invisible characters escaped. @throws AppError `invalid`
+ * Parses a link from a terminal, converting the host to Punycode and escaping invisible characters. The same
+ * URL is shown for confirmation and opened.
+ * @throws AppError `invalid`
  */
 export function parseExternalLink(text: string): URL {
   const url = URL.parse(text)

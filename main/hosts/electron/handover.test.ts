@@ -35,7 +35,7 @@ const take = async (...steps: readonly { links?: readonly string[]; paths?: read
   for (const { links = [], paths = [] } of steps) {
     handover.take({ links, paths: paths.map(path => join(folder, path)) })
   }
-  // What is gathered is said together.
+  // Wait for the batch to flush.
   await expect.poll(() => gathering === 0 && asked.length + refused.length > 0).toBe(true)
   return { asked, refused }
 }

@@ -7,24 +7,23 @@ import { contentOf, headSize } from './content.ts'
 import { addressOfLink } from './links.ts'
 import type { NewRequest } from './requests.ts'
 
-/** Files that a system hands over one by one within this time, in milliseconds, belong together. */
+/** The OS can deliver files one at a time. Files that arrive within this delay are opened together. */
 const gathering = 60
 
-/** More reasons than this do not fit into a dialog. */
+/** More errors than this do not fit in a dialog. */
 const mostSaid = 5
 
 export interface HandoverOptions {
   readonly clock: Clock
   readonly ask: (request: NewRequest) => void
-  /** Told what cannot be opened, a sentence for the person on each line. */
+  /** Called with one user-facing line for each item that cannot be opened. */
   readonly refuse: (reason: string) => void
 }
 
-/** Turns what is handed to the program into requests to the page. Reads only the first bytes of files. */
+/** Converts links and files from the OS into renderer requests. Reads only the start of each file. */
 export class Handover {
   readonly #options: HandoverOptions
   #paths: string[] = []
-  /** Reasons that were not said yet. */
   #refused: string[] = []
   #timer: Timer | null = null
 
@@ -61,7 +60,7 @@ export class Handover {
     this.#sayRefused()
   }
 
-  /** All at once: fifty bad links are one dialog. */
+  /** Reports all pending errors in a single dialog. */
   #sayRefused(): void {
     const said = this.#refused.slice(0, mostSaid)
     const others = this.#refused.length - said.length
@@ -75,7 +74,7 @@ async function kindOf(path: string): Promise<'kubeconfig' | 'objects' | Error> {
   try {
     const status = await stat(path)
     if (status.isDirectory()) return 'objects'
-    // Reading a pipe or a device could wait for ever.
+    // Reading a pipe or device could block forever.
     if (!status.isFile()) return new Error('not a file or folder.')
     const file = await open(path, 'r')
     try {

@@ -17,7 +17,7 @@ export interface InstalledApp {
 }
 
 /**
- * Runs the CLI if the arguments ask for it, which an AppImage needs because it has only one entry point.
+ * Runs the CLI if the arguments name a CLI command. Needed because an AppImage has only one entry point.
  * @returns the exit code, or null if the arguments are for the desktop app
  */
 export function forwardToCli(args: readonly string[], app: InstalledApp): number | null {

@@ -3,10 +3,10 @@ import { type Handed, handedBy, parseHanded } from './argv.ts'
 import { linkScheme } from './links.ts'
 
 /**
- * Makes this the only instance, or hands what it was started with to the one that runs.
- * @param take told what this start, later starts and the system hand over
- * @param show called when a second start has no links or files
- * @returns false when another instance runs: this one has nothing more to do
+ * Acquires the single-instance lock, or forwards the launch arguments to the running instance.
+ * @param onOpen called with links and files from this launch, later launches and the OS
+ * @param onActivate called when a later launch has no links or files
+ * @returns false if another instance is running and this one should exit
  */
 export function becomeOnlyInstance(take: (handed: Handed) => void, show: () => void): boolean {
   const args = process.argv.slice(app.isPackaged ? 1 : 2)
@@ -17,7 +17,7 @@ export function becomeOnlyInstance(take: (handed: Handed) => void, show: () => v
     if (other !== null && other.links.length + other.paths.length > 0) take(other)
     else show()
   })
-  // macOS hands over by events, also before the app is ready.
+  // macOS delivers files and links as events, even before the app is ready.
   app.on('open-file', (event, path) => {
     event.preventDefault()
     take({ links: [], paths: [path] })
@@ -26,7 +26,7 @@ export function becomeOnlyInstance(take: (handed: Handed) => void, show: () => v
     event.preventDefault()
     take({ links: [url], paths: [] })
   })
-  // On macOS and Linux the packages say so; the Windows installer leaves it to the program.
+  // The macOS and Linux packages register the URL scheme, but the Windows installer does not.
   if (process.platform === 'win32' && app.isPackaged) app.setAsDefaultProtocolClient(linkScheme)
   take(handed)
   return true

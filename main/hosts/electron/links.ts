@@ -1,22 +1,21 @@
 /** Scheme of the links that open Gatehouse. */
 export const linkScheme = 'gatehouse'
 
-/** Longer ones are no address of ours: names of the API have at most 253 characters. */
+/** Valid links are much shorter, because Kubernetes names have at most 253 characters. */
 const longestLink = 8000
 const segment = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})+$/
 const query = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$/
 
 /**
- * The page's own address for a deep link: `gatehouse://c/prod/l/core/v1/pods?ns=shop` is
- * `#/c/prod/l/core/v1/pods?ns=shop`. Null for whatever else calls itself a link: other schemes,
- * other places, broken escapes, control characters, fragments, users, ports. Whether the segments
- * after the context make sense is for the page to say, which knows its addresses.
+ * Converts a deep link such as `gatehouse://c/prod/l/core/v1/pods?ns=shop` to the route
+ * `#/c/prod/l/core/v1/pods?ns=shop`. Returns null for other schemes, unknown prefixes, malformed escapes,
+ * control characters, fragments, user info and ports. The renderer validates the segments after the context.
  */
 export function addressOfLink(link: string): string | null {
   if (link.length > longestLink) return null
   const match = /^gatehouse:\/\/([^?#]*)(?:\?([^#]*))?$/i.exec(link)
   if (match === null) return null
-  // Systems add a slash to what they take for a host alone.
+  // The OS may append a slash to a URL that has only a host.
   const path = (match[1] ?? '').replace(/\/$/, '')
   const parameters = match[2] ?? ''
   if (path === '') return parameters === '' ? '#/' : null
@@ -32,7 +31,7 @@ function isSegment(text: string): boolean {
   return segment.test(text) && isReadable(text)
 }
 
-/** True when the escapes are text, and none of it a control character. */
+/** Whether the text percent-decodes to a string without control characters. */
 function isReadable(text: string): boolean {
   try {
     return !/[\u0000-\u001f\u007f-\u009f]/.test(decodeURIComponent(text))

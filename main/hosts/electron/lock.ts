@@ -2,11 +2,10 @@ import { type App, type Session, session, shell, type WebContents } from 'electr
 import { forwardedPort, isOurPage, isPermitted, mayLoad } from './origin.ts'
 
 /**
- * Refuses what no page of ours needs: other pages, frames and windows, remote content,
- * downloads, permissions, devices, sign-in dialogs and client certificates of the browser. The
- * only links that leave the product are forwarded ports and the links of a running exec plugin: they
- * open in the person's browser. Certificate errors stay errors: nobody listens for them.
- * @param isForwarded whether a forward of ours listens on a port of this machine
+ * Blocks external navigation, frames, popups, remote content, downloads, permissions, devices, HTTP
+ * authentication and client certificates. Only port-forward URLs and sign-in links from a running exec plugin
+ * open in the user's browser. Certificate errors are never overridden.
+ * @param isForwarded whether an active port forward listens on a local port
  */
 export function lockDown(
   app: App,

@@ -8,7 +8,7 @@ const menuOn = (platform: NodeJS.Platform, isPackaged = true) =>
 const flat = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
   entries.flatMap(entry => (entry.type === 'submenu' ? flat(entry.entries) : [entry]))
 
-/** Keys that Electron gives to roles by itself. */
+/** Electron's default accelerators for each role. */
 const systemKeys = new Map([
   ['undo', 'CmdOrCtrl+Z'],
   ['redo', 'CmdOrCtrl+Shift+Z'],

@@ -1,6 +1,6 @@
 import type { HostCommand } from '#shared/ipc/index.ts'
 
-/** Items that the system knows by itself. */
+/** Electron's built-in menu roles. */
 export type MenuRole =
   | 'about'
   | 'services'
@@ -28,22 +28,21 @@ export type MenuRole =
 
 export type MenuEntry =
   | { readonly type: 'separator' }
-  /** With the keys of the system unless `accelerator` names others. */
+  /** Uses the platform's default shortcut unless `accelerator` is set. */
   | {
       readonly type: 'role'
       readonly role: MenuRole
       readonly accelerator?: string
       readonly isHidden?: boolean
     }
-  /** Carried out by the page; its id is the command. */
+  /** Handled by the renderer. The command is also the menu item's ID. */
   | {
       readonly type: 'command'
       readonly command: HostCommand
       readonly label: string
       readonly accelerator?: string
-      /** The page listens for these keys itself: the menu only shows them. */
+      /** The renderer handles the shortcut, so the menu only displays it. */
       readonly isKeyOfPage?: boolean
-      /** One of several of which one holds. */
       readonly isChoice?: boolean
     }
   /** Runs in the main process. With `checked` it is a checkbox. */
@@ -67,7 +66,7 @@ export type MenuEntry =
 export interface MenuSituation {
   readonly platform: NodeJS.Platform
   readonly productName: string
-  /** Reload and developer tools are for development. */
+  /** Packaged builds omit Reload and the developer tools. */
   readonly isPackaged: boolean
 }
 
@@ -95,7 +94,7 @@ const newWindow: MenuEntry = { type: 'newWindow', label: 'New Window', accelerat
 const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'CmdOrCtrl+Shift+W' }
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })
 
-/** The application menu as each system has it. Every item does something or is shown as disabled. */
+/** Builds the application menu for the given platform. */
 export function applicationMenu(
   situation: MenuSituation,
   extraHelp: readonly MenuEntry[] = [],

@@ -17,7 +17,7 @@ export interface MenuBarOptions {
 
 const themeCommands = { system: 'themeSystem', light: 'themeLight', dark: 'themeDark' } as const
 
-/** Puts the menu in its place and keeps it in step with the page and the settings. */
+/** Installs the application menu and keeps it in sync with the renderer and settings. */
 export function showMenuBar(options: MenuBarOptions): void {
   const { settings, commands, extraHelp } = options
   const situation = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }

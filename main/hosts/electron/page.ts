@@ -1,7 +1,7 @@
 import { type PageFile, pageFile } from '../files.ts'
 import { isOurPage } from './origin.ts'
 
-/** The answer of `app://gatehouse/…`: one file of the built renderer, or words why not. */
+/** Responds to an `app://gatehouse/…` request with a renderer asset or a plain-text error. */
 export async function answerPage(folder: string, url: string, method: string): Promise<PageFile> {
   if (method !== 'GET' && method !== 'HEAD') return refused(405, 'Only GET is allowed.')
   if (!isOurPage(url)) return refused(404, 'Page not found.')

@@ -9,13 +9,13 @@ type What = 'files' | 'folder' | 'filesOrFolders'
 /** The folder last used in each dialog, by title. Electron would always start in Downloads. */
 const lastFolders = new Map<string, string>()
 
-/** Linux dialogs hide dot folders, so `.kube` is easier to leave than to find. */
+/** Starts in `.kube` if it exists, because Linux dialogs hide dot folders. */
 function initialFolder(): string {
   const kube = join(homedir(), '.kube')
   return existsSync(kube) ? kube : homedir()
 }
 
-/** The system's own open dialog. Null when it was cancelled. */
+/** Shows the native open dialog. Returns null if the user cancels. */
 export async function pickPaths(
   window: BrowserWindow,
   title: string,
@@ -32,14 +32,14 @@ export async function pickPaths(
   return filePaths
 }
 
-// Kubeconfigs live in `.kube`: hidden files are shown.
+// Hidden files are shown because kubeconfigs live in `.kube`.
 const properties: Readonly<Record<What, NonNullable<OpenDialogOptions['properties']>>> = {
   files: ['openFile', 'multiSelections', 'showHiddenFiles'],
   folder: ['openDirectory', 'multiSelections', 'showHiddenFiles'],
   filesOrFolders: ['openFile', 'openDirectory', 'multiSelections', 'showHiddenFiles'],
 }
 
-/** Only macOS has a dialog for both at once. */
+/** Only macOS can select both files and folders in one dialog. */
 async function askWhat(window: BrowserWindow, title: string): Promise<'files' | 'folder' | null> {
   const response = await showMessage(
     {

@@ -1,6 +1,6 @@
 import { powerMonitor } from 'electron'
 
-/** Calls `wake` whenever the machine may have lost its connections: sleep or a locked screen ended. */
+/** Calls `onWake` after a resume or screen unlock, when connections may have been lost. */
 export function followPower(wake: () => void): void {
   powerMonitor.on('resume', wake)
   powerMonitor.on('unlock-screen', wake)

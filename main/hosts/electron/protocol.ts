@@ -2,14 +2,14 @@ import { protocol } from 'electron'
 import { appScheme } from './origin.ts'
 import { answerPage } from './page.ts'
 
-/** Must run before the app is ready: the scheme gets an origin, secure context and fetch. */
+/** Registers `app://` as a standard, secure scheme with fetch support. Must run before the app is ready. */
 export function registerScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: appScheme, privileges: { standard: true, secure: true, supportFetchAPI: true } },
   ])
 }
 
-/** Answers `app://gatehouse/…` from the folder of the built renderer. */
+/** Serves `app://gatehouse/…` from the renderer's build folder. */
 export function servePage(folder: string): void {
   protocol.handle(appScheme, async request => {
     const { status, headers, body } = await answerPage(folder, request.url, request.method)

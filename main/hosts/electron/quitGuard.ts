@@ -3,7 +3,7 @@ export interface QuitGuardOptions {
   /** Describes the work that quitting would stop. */
   readonly activeWork: () => readonly string[]
   readonly confirm: (work: readonly string[]) => Promise<boolean>
-  /** Starts a quit, which calls `mayQuit` again. */
+  /** Starts a quit, which calls `requestQuit` again. */
   readonly quit: () => void
 }
 
@@ -21,7 +21,7 @@ export class QuitGuard {
     return this.#isQuitting
   }
 
-  /** If this returns false, the user is being asked, and the app quits when they confirm. */
+  /** Returns false while the confirmation prompt is open. The app quits if the user confirms. */
   mayQuit(): boolean {
     if (this.#isQuitting) return true
     if (this.#isAsking) return false

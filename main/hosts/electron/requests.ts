@@ -4,10 +4,10 @@ import type { HostRequest } from '#shared/ipc/index.ts'
 type Unnumbered<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
 export type NewRequest = Unnumbered<HostRequest>
 
-/** A page that is away for long must not be met by a heap of things on its return. */
+/** Limits the backlog that builds up while the renderer is unavailable. */
 const mostPending = 20
 
-/** What the page is asked to do and has not answered yet, in the order of asking. */
+/** Requests that the renderer has not acknowledged yet, oldest first. */
 export class RequestQueue {
   readonly #pending = new Observable<readonly HostRequest[]>([])
   #nextId = 1
@@ -16,7 +16,7 @@ export class RequestQueue {
     return this.#pending
   }
 
-  /** Asks; what is asked already and waits is not asked twice. */
+  /** Queues a request unless an identical one is pending or the queue is full. */
   add(request: NewRequest): void {
     const pending = this.#pending.get()
     const text = JSON.stringify(request)
@@ -29,7 +29,7 @@ export class RequestQueue {
     this.#pending.set(this.#pending.get().filter(request => request.id !== id))
   }
 
-  /** Forgets the commands that wait: they were meant for a page that is gone. */
+  /** Drops pending commands, which were meant for a page that has since unloaded. */
   dropCommands(): void {
     const others = this.#pending.get().filter(({ type }) => type !== 'command')
     if (others.length < this.#pending.get().length) this.#pending.set(others)

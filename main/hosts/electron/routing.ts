@@ -7,8 +7,8 @@ export interface RoutedWindow {
 }
 
 /**
- * A link goes to a window that already shows its context, and everything else to the front window.
- * @param windows the most recently focused first
+ * Routes a link to a window that shows its context. Other requests go to the front window.
+ * @param windows most recently focused first
  */
 export function windowFor<W extends RoutedWindow>(request: NewRequest, windows: readonly W[]): W | undefined {
   const segment = request.type === 'link' ? /^#\/c\/([^/?]+)/.exec(request.address)?.[1] : undefined
@@ -18,15 +18,15 @@ export function windowFor<W extends RoutedWindow>(request: NewRequest, windows: 
 }
 
 /**
- * A sign-in prompt appears in the window that was in front when the plugin started, so that it is never missed,
- * and in the windows that show its context. It does not follow the user to another cluster's window.
+ * Shows each sign-in prompt in the window that was in front when the plugin started, and in all windows that
+ * show its context. The prompt does not move when focus changes.
  */
 export class SignInRouter<W extends RoutedWindow> {
   #owners = new Map<number, W | undefined>()
 
   /**
-   * The prompts of each window. Call after every change of the sign-ins or the windows.
-   * @param windows the most recently focused first
+   * Returns the prompts for each window. Call whenever the sign-ins or windows change.
+   * @param windows most recently focused first
    */
   route(signIns: readonly RunningSignIn[], windows: readonly W[]): ReadonlyMap<W, readonly RunningSignIn[]> {
     const owners = new Map(

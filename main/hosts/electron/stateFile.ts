@@ -7,7 +7,7 @@ import { parseWindowState, type WindowState } from './bounds.ts'
 const openWindowsFile = 'open-windows.json'
 const maxRestoredWindows = 20
 
-/** The position of each window, and which windows were open. A missing or broken file yields the defaults. */
+/** Persists window positions and the list of open windows. Uses defaults if a file is missing or corrupt. */
 export class WindowFiles {
   readonly #folder: string
   readonly #log: RouterLog
@@ -25,7 +25,7 @@ export class WindowFiles {
     this.#write(stateFile(index), state)
   }
 
-  /** At least one window index, in the order of opening. */
+  /** Returns the window indexes in the order to open them. Never empty. */
   readOpen(): readonly number[] {
     try {
       const saved: unknown[] = JSON.parse(this.#read(openWindowsFile))

@@ -2,14 +2,14 @@ import { BrowserWindow, nativeTheme } from 'electron'
 import type { ReadonlyObservable } from '#shared/async/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
-/** The ground of the page in each theme, as in renderer/components/ui/tokens.css: no flash before the first paint. */
+/** Matches the page background in tokens.css, to avoid a flash before the first paint. */
 const ground = { dark: '#0e1115', light: '#f4f6f8' } as const
 
 export function groundColour(): string {
   return nativeTheme.shouldUseDarkColors ? ground.dark : ground.light
 }
 
-/** Keeps menus, dialogs and the window's ground in the theme that is chosen in the settings. */
+/** Keeps native menus, dialogs and window backgrounds in sync with the theme setting. */
 export function followTheme(settings: ReadonlyObservable<Settings>): void {
   nativeTheme.themeSource = settings.get().theme
   settings.subscribe(({ theme }) => {

@@ -6,8 +6,8 @@ import { isOurPage } from './origin.ts'
 const channel = 'gatehouse'
 
 /**
- * Connects a window to the engine. Messages of other frames, windows or origins are ignored. A
- * reload or a crash of the page ends what it had opened; `gone` is told.
+ * Connects a window to the engine. Ignores messages from other frames, windows or origins. A reload or crash
+ * closes the page's subscriptions and calls `onDisconnect`.
  */
 export function connectWindow(
   window: BrowserWindow,
@@ -39,10 +39,10 @@ export function connectWindow(
     connection?.receive(frame)
   }
   ipcMain.on(channel, heard)
-  // Once the new document is there, and before it can say anything. A navigation that only began may
-  // yet be refused, and then the page that asked for it stays.
+  // `did-navigate` fires before the new document can send messages. Earlier events are unsuitable, because
+  // the navigation can still be blocked.
   contents.on('did-navigate', () => {
-    // The first page takes the commands that were sent while its window opened.
+    // On the first load, keep the commands that were queued while the window opened.
     if (hasLoaded) gone()
     hasLoaded = true
     start()
@@ -55,7 +55,7 @@ export function connectWindow(
   start()
 }
 
-/** A frame that went away between sending and hearing is none of ours any more. */
+/** The frame can be destroyed before its message is received. */
 function isTopOfOurs(frame: IpcMainEvent['senderFrame']): boolean {
   return frame !== null && !frame.isDestroyed() && frame.parent === null && isOurPage(frame.url)
 }

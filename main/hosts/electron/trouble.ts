@@ -2,10 +2,7 @@ import { app, type BrowserWindow, dialog } from 'electron'
 import type { RouterLog } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 
-/**
- * What can befall the page, said in a dialog with a way out: a crash offers to load it anew, a
- * page that hangs may be waited for or loaded anew. The engine and its connections go on.
- */
+/** Offers to reload the window if its renderer crashes or hangs. The engine keeps its connections. */
 export function watchPage(window: BrowserWindow, log: RouterLog): void {
   const contents = window.webContents
   let isReloading = false
@@ -16,7 +13,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
     isAsking = true
     void askAfterCrash(window, reason).then(answer => {
       isAsking = false
-      // Also after Quit, which the user may still cancel because of active work.
+      // Reload even after Quit, because the user can still cancel quitting if work is active.
       if (!window.isDestroyed()) contents.reload()
       if (answer === 'quit') app.quit()
     })
@@ -71,9 +68,8 @@ async function askWhetherToWait(window: BrowserWindow, signal: AbortSignal): Pro
 }
 
 /**
- * A mistake of ours that nothing caught is logged and shown, once at a time; before there is a
- * window it ends the program, since nothing works then.
- * @param log null until there is one
+ * Logs uncaught errors and shows at most one dialog at a time. Errors during startup are fatal.
+ * @param getLog returns null until the log is available
  */
 export function reportUncaught(log: () => RouterLog | null): void {
   let isShowing = false
@@ -102,7 +98,7 @@ export function reportUncaught(log: () => RouterLog | null): void {
   process.on('unhandledRejection', report)
 }
 
-/** Says why the program cannot start, and ends it. */
+/** Shows a startup error and exits. */
 export function fail(error: unknown): void {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
   console.error(text)

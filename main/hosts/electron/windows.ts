@@ -13,7 +13,7 @@ import { watchPage } from './trouble.ts'
 import { bringForward, type OpenedWindow, openWindow } from './window.ts'
 
 interface AppWindow extends OpenedWindow {
-  /** Selects the saved position, tabs and dock. */
+  /** Identifies the window's saved position, tabs and dock. */
   readonly index: number
   readonly requests: RequestQueue
   readonly signIns: Observable<readonly RunningSignIn[]>
@@ -52,7 +52,7 @@ export class Windows {
     options.signIns.subscribe(() => this.#refresh())
   }
 
-  /** Opens the windows that were open last. */
+  /** Reopens the windows from the last session. */
   restore(): Promise<unknown> {
     const indexes = this.#options.isQuitting() ? [] : this.#options.files.readOpen()
     return Promise.all(indexes.map(index => this.#open(index).shown))
@@ -124,7 +124,7 @@ export class Windows {
     })
     window.once('closed', () => {
       this.#setWindows(others())
-      // The windows that close with the app, or else the last one, open again next time.
+      // Skip saving when quitting or closing the last window, so that those windows are restored.
       if (!isQuitting() && this.#windows.length > 0) this.#saveOpen()
     })
     addContextMenu(window)

@@ -5,9 +5,8 @@ import type { Paced } from '../pace.ts'
 import { WindowIndexes } from './windowIndexes.ts'
 
 /**
- * The `host.*` part of the protocol where the page is in a browser: nothing is handed over from
- * outside, and there is no dialog of the system to open.
- * @param wake told when the page's browser has a network again: it runs on the same machine
+ * Implements the `host.*` methods for a browser, which has no launch requests or native dialogs.
+ * @param wake triggered when the browser comes back online, since it runs on the same machine
  */
 export function browserHostHandlers(wake: Pick<Paced, 'ask'>): HandlersOf<'host'> {
   const indexes = new WindowIndexes()

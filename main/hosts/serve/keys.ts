@@ -1,14 +1,14 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { tryParseJson } from '#shared/kube/index.ts'
 
-/** What a renderer shows as its first message, and what it keeps for the next connection. */
+/** Authenticates WebSocket clients by exchanging a one-time token for a reusable session key. */
 export class Keys {
-  /** One-time token of the printed address. */
+  /** The one-time token in the printed URL. */
   readonly token: string = randomBytes(24).toString('base64url')
   #tokenUsed = false
   readonly #sessions = new Set<string>()
 
-  /** The session key for a first message, or null when it shows nothing valid. */
+  /** Validates a client's first message. Returns its session key, or null if the credentials are invalid. */
   admit(text: string): string | null {
     const shown = parse(text)
     if (shown === null) return null

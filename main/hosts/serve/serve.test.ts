@@ -46,7 +46,7 @@ const get = (path: string, headers: Record<string, string> = {}, method = 'GET')
       .end()
   })
 
-/** First text of a connection that shows `first`, or the close code or status it ended with. */
+/** Connects and sends `first`. Resolves with the first reply, the close code or the error message. */
 const dial = (
   to: ServeHost,
   first: object | null,
@@ -100,7 +100,7 @@ describe('files', () => {
   })
 })
 
-/** The whole answer to lines as they are, for what no client library would send. */
+/** Sends a raw HTTP request that a client library would reject, and returns the whole response. */
 const raw = (lines: readonly string[]): Promise<string> =>
   new Promise((resolve, reject) => {
     const socket = connect(host.port, '127.0.0.1', () => socket.write(`${lines.join('\r\n')}\r\n\r\n`))

@@ -9,28 +9,27 @@ import { Keys } from './keys.ts'
 
 export interface ServeOptions {
   readonly handlers: Handlers
-  /** Folder of the built renderer. */
+  /** The renderer's build folder. */
   readonly page: string
-  /** 0: any free port. */
+  /** Use 0 to pick any free port. */
   readonly port: number
   readonly log: RouterLog
 }
 
 export interface ServeHost {
-  /** Address to open, with the one-time token in its fragment. */
+  /** The URL to open, with the one-time token in its fragment. */
   readonly address: string
   readonly port: number
-  /** Renderers connected now. */
+  /** The number of connected renderers. */
   readonly connections: number
   close(): Promise<void>
 }
 
-/** Close code for a first message that shows no valid token or session key. */
+/** WebSocket close code for a missing or invalid token or session key. */
 const notAdmitted = 4401
-/** A renderer that says nothing for this long in milliseconds is turned away. */
 const firstMessageLimit = 5000
 
-/** Starts the server on loopback. Rejects with the reason when the port cannot be had. */
+/** Starts the server on the loopback interface. Rejects if the port is unavailable. */
 export async function serve(options: ServeOptions): Promise<ServeHost> {
   const keys = new Keys()
   const server = createServer()
@@ -42,7 +41,7 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
 
   server.on('request', (request, response) => void answer(request, response, options.page, hosts))
   server.on('upgrade', (request, socket, head) => {
-    // Nobody else listens on a socket that is refused: its reset would end the program.
+    // Without an error listener, a reset on a rejected socket would crash the process.
     socket.on('error', () => socket.destroy())
     const reason = refusal(request, hosts)
     if (reason !== null) return refuseUpgrade(socket, reason)
@@ -55,7 +54,7 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
       return connections.size
     },
     close: async () => {
-      // What renderers opened is released now, not when their sockets report their end.
+      // Release subscriptions now instead of waiting for each socket's close event.
       for (const connection of connections) connection.close()
       for (const client of sockets.clients) client.terminate()
       sockets.close()
@@ -81,7 +80,7 @@ async function answer(
   page: string,
   hosts: ReadonlySet<string>,
 ): Promise<void> {
-  // A foreign Host is a page of elsewhere that resolved its name to loopback (DNS rebinding).
+  // Check the Host header to prevent DNS rebinding.
   const host = request.headers.host ?? ''
   if (!hosts.has(host)) return end(response, 403, 'Invalid Host header.')
   if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.')
@@ -96,7 +95,9 @@ function end(response: ServerResponse, status: number, text: string): void {
   response.end(text)
 }
 
-/** Why an upgrade is refused, or null. Browsers always send Origin on a WebSocket. */
+/**
+ * Returns the HTTP status to reject the upgrade with, or null. Browsers always send Origin for WebSockets.
+ */
 function refusal(request: IncomingMessage, hosts: ReadonlySet<string>): string | null {
   const host = request.headers.host ?? ''
   if (!hosts.has(host)) return '403 Forbidden'

@@ -1,8 +1,8 @@
 import type { RouterLog } from '#main/platform/ipc/router.ts'
 
 /**
- * From here on a mistake of ours that nothing caught is logged and said on standard error, and the
- * program goes on: whoever looks at a cluster keeps the rest of it.
+ * Logs uncaught errors and prints a notice to stderr. The process keeps running so that open sessions
+ * survive.
  */
 export function reportUncaught(log: RouterLog): void {
   const report = (error: unknown): void => {

@@ -114,7 +114,7 @@ interface Values {
   readonly password: string
 }
 
-/** A live object as the chart would render it for one revision. */
+/** Renders a live object as the chart would for one revision. */
 function render(object: KubeObject, { choice, tag, replicas, password }: Values): object {
   const { apiVersion, kind, metadata, spec, data } = object
   const head = { apiVersion, kind, metadata: { name: metadata.name, labels: metadata.labels } }

@@ -7,15 +7,15 @@ import { makeDeployment, makeReplica, makeReplicaSet, templateOf, type WorkloadC
 
 interface Blocked {
   readonly tag: string
-  /** Labels that came with it. */
+  /** Labels added by the rollout. */
   readonly labels: Readonly<Record<string, string>>
-  /** Milliseconds since it began. */
+  /** Milliseconds since the rollout started. */
   readonly age: number
-  /** What the API server says to each pod that is tried, given its name. */
+  /** Returns the API server's error for a rejected Pod. */
   readonly refusal: (pod: string) => string
 }
 
-/** A deployment whose last rollout makes no pod: the old ones go on, and the new replica set says why. */
+/** Adds a Deployment whose new ReplicaSet cannot create Pods, while the old Pods keep running. */
 export function addBlockedRollout(builder: SampleBuilder, choice: WorkloadChoice, blocked: Blocked): void {
   const { age, labels, refusal } = blocked
   const began = builder.ago(age)
@@ -60,7 +60,7 @@ const failure = (at: number, message: string): object => ({
 interface Update {
   readonly began: number
   readonly message: string
-  /** Name of the replica set that makes no pod. */
+  /** The name of the blocked ReplicaSet. */
   readonly set: string
 }
 

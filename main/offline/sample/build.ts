@@ -37,7 +37,6 @@ export function sampleObjects(now: number): readonly KubeObject[] {
   return builder.objects
 }
 
-/** A store that holds the sample cluster. */
 export function sampleStore(now: number): SnapshotStore {
   const store = new SnapshotStore({ firstVersion: 481_516 })
   for (const object of sampleObjects(now)) store.load(storedAs(object), object)

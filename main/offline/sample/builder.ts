@@ -5,9 +5,9 @@ export const nodeNames = ['mill-a1', 'mill-a2', 'mill-b1'] as const
 export const domain = 'lanternfish.example'
 export const registry = `registry.${domain}`
 
-/** Collects the objects of the sample as of `now`, and hands out addresses and nodes in turn. */
+/** Collects the sample cluster's objects, and allocates Pod IPs and nodes. */
 export class SampleBuilder {
-  /** Milliseconds since the epoch, on a whole second. */
+  /** Epoch milliseconds, rounded down to a whole second. */
   readonly now: number
   readonly #objects: KubeObject[] = []
   readonly #podsOnNode = new Map<string, number>()
@@ -67,7 +67,7 @@ export function nodeAddress(node: string): string {
   return `10.20.0.${11 + nodeNames.indexOf(node as (typeof nodeNames)[number])}`
 }
 
-/** A cluster IP, the same for the same service. */
+/** Returns a deterministic cluster IP for a Service. */
 export function clusterAddress(namespace: string, name: string): string {
   const number = suffixOf(2, 'service', namespace, name)
   return `10.96.${number.charCodeAt(0) + 20}.${number.charCodeAt(1) + 60}`

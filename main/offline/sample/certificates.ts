@@ -1,9 +1,9 @@
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto'
 
 /**
- * X.509 certificates made at start, so that "expires in eight days" is true whenever the sample
- * runs. DER by hand: node:crypto signs, but writes no certificates. Keys come from names, so
- * every run makes the same bytes at the same time.
+ * Generates X.509 certificates at startup, so that expiry dates are relative to the current time. DER is
+ * encoded manually because node:crypto cannot create certificates. Keys are derived from names, so the output
+ * is deterministic.
  */
 
 const tagged = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
@@ -35,7 +35,7 @@ const subjectAltName = oid('551d11')
 const extendedKeyUsage = oid('551d25')
 const serverAuth = oid('2b06010505070301')
 
-/** UTCTime until 2049, GeneralizedTime after that, as RFC 5280 wants. */
+/** RFC 5280 requires UTCTime through 2049 and GeneralizedTime afterwards. */
 function time(at: number): Buffer {
   const digits = new Date(at).toISOString().replace(/[-:T]/g, '').slice(0, 14)
   return digits < '2050'
@@ -56,7 +56,7 @@ function privateKeyOf(name: string): KeyObject {
 
 export interface CertificateRequest {
   readonly name: string
-  /** Name of the signing authority; its own name makes it a self-signed authority. */
+  /** The signing CA. If it equals `name`, the certificate is a self-signed CA. */
   readonly issuer: string
   /** Milliseconds since the epoch. */
   readonly from: number
@@ -80,7 +80,7 @@ function extensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer
   return tagged(0xa3, sequence(...entries))
 }
 
-/** A certificate in PEM. */
+/** Returns a PEM-encoded certificate. */
 export function certificate(request: CertificateRequest): string {
   const { name, issuer, from, until } = request
   const publicKey = createPublicKey(privateKeyOf(name)).export({ format: 'der', type: 'spki' })
@@ -100,7 +100,7 @@ export function certificate(request: CertificateRequest): string {
   return pem('CERTIFICATE', sequence(content, ed25519, bits(signature)))
 }
 
-/** The private key that belongs to `certificate({ name })`, in PEM. */
+/** Returns the PEM-encoded private key for `createCertificate({ name })`. */
 export function privateKey(name: string): string {
   return String(privateKeyOf(name).export({ format: 'pem', type: 'pkcs8' }))
 }

@@ -13,7 +13,7 @@ const podsPerSet = 50
 const image = `${registry}/shop/web:2.14.1`
 const container = { name: 'web', image, port: 8080 }
 
-/** One pod of a crowd. Its name, address and node follow from its number. */
+/** Creates a Pod whose name, IP and node are derived from its index. */
 function crowdPod(index: number, generation: number, created: number, template: Template): KubeObject {
   const namespace = namespaces[index % namespaces.length] ?? namespaces[0]
   const set = `web-${Math.floor(index / podsPerSet)}-${suffixOf(9, String(Math.floor(index / podsPerSet)))}`
@@ -40,7 +40,7 @@ function crowdPod(index: number, generation: number, created: number, template: 
 const address = (index: number): string =>
   `10.${64 + ((index >> 16) & 63)}.${(index >> 8) & 255}.${index & 255}`
 
-/** What near-identical pods share, held once. */
+/** Fields shared by all generated Pods, to save memory. */
 interface Template {
   readonly spec: Readonly<Record<string, unknown>>
   readonly status: Readonly<Record<string, unknown>>
@@ -82,13 +82,13 @@ export function crowdedStore(count: number, now: number, historyLimit: number): 
   return store
 }
 
-/** How often the changes that are due are made, in milliseconds. */
+/** How often pending changes are applied. */
 const tick = 10
 
-/** One change in this many replaces a pod by a new one; the others restart its container. */
+/** One in this many changes replaces a Pod. The rest restart its container. */
 const replacedOneIn = 20
 
-/** Changes pods of a crowded store at a steady rate; the same seed makes the same changes. */
+/** Changes the Pods of a generated store at a steady rate. Deterministic for a given seed. */
 export class Churn {
   readonly #store: SnapshotStore
   readonly #random: () => number
@@ -110,7 +110,7 @@ export class Churn {
     return this.#changes
   }
 
-  /** @param rate changes a second */
+  /** @param rate changes per second */
   start(rate: number): void {
     if (rate <= 0) return
     const began = performance.now()
@@ -125,7 +125,7 @@ export class Churn {
     this.#timer = null
   }
 
-  /** One change; a replacement counts as two. */
+  /** Applies one change. A replacement counts as two. */
   step(now: number): void {
     const index = Math.floor(this.#random() * this.#pods.length)
     const pod = this.#pods[index]

@@ -15,7 +15,7 @@ export interface EventChoice {
   readonly count: number
 }
 
-/** An event about an object; the same reason and message about it make the same event. */
+/** Creates an Event with a deterministic name. */
 export function makeEvent({
   about,
   type,

@@ -5,7 +5,7 @@ import { days, hours, make, minutes, stamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
 import { addDeployment, selectorOf } from './workloads.ts'
 
-/** Namespaces, nodes, storage and what every cluster runs in kube-system. */
+/** Adds namespaces, nodes, storage classes and the standard kube-system workloads. */
 export function addFoundation(builder: SampleBuilder): void {
   addNamespaces(builder)
   for (const node of nodeNames) addNode(builder, node)
@@ -135,7 +135,7 @@ function addNode(builder: SampleBuilder, name: string): void {
   builder.add(nodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
 }
 
-/** The heartbeat of a node. @param now when it was renewed */
+/** Creates a node's heartbeat Lease, renewed at `now`. */
 function nodeLease(now: number, name: string, created: number, uid: string): ReturnType<typeof make> {
   const lease = make('Lease', 'kube-node-lease', name, created, {
     spec: {

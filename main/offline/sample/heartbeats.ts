@@ -11,12 +11,11 @@ import { containerOf } from './workloads.ts'
 
 const micro = (now: number): string => new Date(now).toISOString().replace('Z', '000Z')
 
-/** Sets fields below `spec` or `status`, which the sample's objects all have as mappings. */
+/** Shallow-merges fields into an object's `spec` or `status`. */
 export function change(object: KubeObject, part: 'spec' | 'status', fields: object): KubeObject {
   return { ...object, [part]: { ...(object[part] as object), ...fields } }
 }
 
-/** Renews the leases of the nodes. */
 export function beatHeart(store: SnapshotStore, now: number): void {
   for (const node of nodeNames) {
     const lease = store.get(kinds.Lease, 'kube-node-lease', node)
@@ -24,7 +23,7 @@ export function beatHeart(store: SnapshotStore, now: number): void {
   }
 }
 
-/** Moves the load that the autoscaler of `web` sees. */
+/** Varies the CPU utilization reported by the `web` autoscaler. */
 export function scaleSignals(store: SnapshotStore, _now: number, random: () => number): void {
   const autoscaler = store.get(kinds.HorizontalPodAutoscaler, 'shop', 'web')
   if (autoscaler === null) return
@@ -34,12 +33,12 @@ export function scaleSignals(store: SnapshotStore, _now: number, random: () => n
   store.put(kinds.HorizontalPodAutoscaler, change(autoscaler, 'status', { currentMetrics: metrics }))
 }
 
-/** One more crash of the pod that keeps crashing, with its events. */
+/** Records another restart of the crash-looping Pod, with its events. */
 export function recordCrash(store: SnapshotStore, now: number): void {
   for (const pod of store.collection(kinds.Pod).list('payments')) {
     if (pod.metadata.labels?.['app.kubernetes.io/name'] !== fraudChoice.name || isPodReady(pod)) continue
     const before = integer(at(listOf(at(pod, 'status', 'containerStatuses'))[0], 'restartCount'))
-    // One that took its place may not even have a node yet.
+    // A replacement Pod may not be scheduled yet.
     if (before === 0) continue
     const restarts = before + 1
     const container = containerOf(fraudChoice, fraudChoice.tags.at(-1) ?? '')
@@ -58,7 +57,7 @@ interface Tally {
   readonly count: number
 }
 
-/** Counts an event up where it is there already. Its name comes from its first time. */
+/** Increments the count of an existing Event, or creates it. */
 function recordAgain(store: SnapshotStore, make: (tally: Tally) => KubeObject, now: number): void {
   const draft = make({ first: now, count: 0 })
   const known = store
@@ -78,7 +77,7 @@ function recordAgain(store: SnapshotStore, make: (tally: Tally) => KubeObject, n
   store.put(storedAs(again), { ...again, metadata: known.metadata })
 }
 
-/** Moves the time of a manager's entry. */
+/** Updates the timestamp of a managedFields entry. */
 export function touched(object: KubeObject, manager: string, now: number): KubeObject {
   const managedFields = (object.metadata.managedFields ?? []).map(entry =>
     entry.manager === manager ? { ...entry, time: stamp(now) } : entry,

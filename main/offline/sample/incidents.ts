@@ -5,7 +5,7 @@ import { hours, minutes } from './objects.ts'
 
 const nodeOf = (pod: KubeObject): string => (pod.spec as { readonly nodeName: string }).nodeName
 
-/** What went on in the last hour, as events. */
+/** Adds the Events of the last hour. */
 export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
   for (const pod of builder.pods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {

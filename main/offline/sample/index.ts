@@ -1,6 +1,6 @@
 /**
- * The sample cluster: a believable shop of three teams with webhooks and policies, some faulty on
- * purpose, and the slow changes that make it live.
+ * The sample cluster: a realistic online shop run by three teams. Some webhooks and policies are deliberately
+ * broken, and background changes simulate a live cluster.
  */
 export { sampleObjects, sampleStore } from './build.ts'
 export { Churn, crowdedStore } from './crowd.ts'

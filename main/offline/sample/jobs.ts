@@ -7,13 +7,13 @@ import { appLabels, containerOf, type WorkloadChoice } from './workloads.ts'
 
 export interface CronChoice extends Omit<WorkloadChoice, 'replicas'> {
   readonly schedule: string
-  /** Ages of the starts of its last jobs, in milliseconds, the last one first. */
+  /** Milliseconds since each recent Job started, newest first. */
   readonly runs: readonly number[]
   readonly took: number
   readonly isSuspended?: boolean
 }
 
-/** A cron job with its last, completed jobs and their pods. */
+/** Adds a CronJob with its recent completed Jobs and their Pods. */
 export function addCronJob(builder: SampleBuilder, choice: CronChoice): KubeObject {
   const { namespace, name, age, schedule, runs, took, isSuspended = false, tags } = choice
   const container = containerOf({ ...choice, replicas: 1 }, tags.at(-1) ?? '')

@@ -11,7 +11,7 @@ const kind = (apiVersion: string, resource: string): SampleKind => ({
   resource,
 })
 
-/** The kinds that the sample cluster has objects of. */
+/** The kinds used in the sample cluster. */
 export const kinds = {
   AllowedRegistry: kind('constraints.gatekeeper.sh/v1beta1', 'allowedregistry'),
   ClusterPolicy: kind('kyverno.io/v1', 'clusterpolicies'),
@@ -74,7 +74,6 @@ export const kinds = {
 
 export type SampleKindName = keyof typeof kinds
 
-/** Where an object of the sample is stored. */
 export function storedAs(object: KubeObject): StoredResource {
   const found = kinds[object.kind as SampleKindName]
   if (found === undefined) throw new Error(`the sample has no kind ${object.kind}`)

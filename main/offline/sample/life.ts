@@ -4,7 +4,7 @@ import { beatHeart, recordCrash, scaleSignals } from './heartbeats.ts'
 import { measure } from './metrics.ts'
 import { RollingUpdate } from './rollout.ts'
 
-/** Numbers from 0 to 1, the same for the same seed (mulberry32). */
+/** A seeded mulberry32 generator of numbers in [0, 1). */
 export function seededRandom(seed: number): () => number {
   let state = seed >>> 0
   return () => {
@@ -20,9 +20,8 @@ export interface SampleLife {
 }
 
 export interface LifeOptions {
-  /** Of the changes. */
   readonly seed?: number
-  /** Whether simulated controllers look after an object: the rollouts leave it to them. */
+  /** Whether a simulated controller manages the object. The scripted rollout skips such objects. */
   readonly isTended?: (uid: string) => boolean
 }
 
@@ -30,9 +29,8 @@ const second = 1000
 const minute = 60 * second
 
 /**
- * Lets the sample cluster live: nodes renew their leases, a pod crashes again and again, load
- * goes up and down, and a deployment is rolled out every few minutes. The same seed and clock
- * make the same changes.
+ * Simulates a live cluster: Lease renewals, a crash-looping Pod, varying load and a rollout every few
+ * minutes. Deterministic for a given seed and clock.
  */
 export function startSampleLife(
   store: SnapshotStore,

@@ -1,6 +1,6 @@
 import type { Fields, KubeObject, ManagedFieldsEntry } from '#shared/kube/index.ts'
 
-/** Key fields of the lists whose items have owners of their own; all other lists are atomic. */
+/** The merge keys of associative lists. All other lists are atomic. */
 const listKeys: Readonly<Record<string, readonly string[]>> = {
   conditions: ['type'],
   containers: ['name'],
@@ -20,7 +20,7 @@ const listKeys: Readonly<Record<string, readonly string[]>> = {
   webhooks: ['name'],
 }
 
-/** Metadata that the server keeps itself and nobody owns. */
+/** Server-set metadata that has no field manager. */
 const unowned = new Set([
   'name',
   'namespace',
@@ -31,7 +31,7 @@ const unowned = new Set([
   'managedFields',
 ])
 
-/** The `fieldsV1` of a manager who set exactly `value`, a part of an object. */
+/** Builds the `fieldsV1` set that covers exactly `value`. */
 function fieldsOf(value: unknown, name = ''): object {
   if (Array.isArray(value)) return listFields(value, name)
   if (typeof value !== 'object' || value === null) return {}
@@ -66,11 +66,11 @@ interface Share {
   readonly subresource?: string
   /** Milliseconds since the epoch. */
   readonly at: number
-  /** What this manager set. */
+  /** The fields that this manager set. */
   readonly of: Fields
 }
 
-/** The object with a managedFields entry for each manager's share of it. */
+/** Returns a copy of the object with one managedFields entry per manager. */
 export function withManagers(object: KubeObject, shares: readonly Share[]): KubeObject {
   const managedFields = shares.map(
     ({ manager, operation = 'Update', subresource, at, of }): ManagedFieldsEntry => ({
@@ -88,10 +88,7 @@ export function withManagers(object: KubeObject, shares: readonly Share[]): Kube
   return { ...object, metadata: { ...object.metadata, managedFields } }
 }
 
-/**
- * The usual shares: whoever applied it owns everything but the status, and a controller owns
- * that.
- */
+/** Adds typical managedFields: `controller` owns the status, and `manager` owns everything else. */
 export function applied(
   object: KubeObject,
   manager: string,

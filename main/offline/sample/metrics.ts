@@ -10,7 +10,7 @@ const place = { group: 'metrics.k8s.io', version: 'v1beta1' }
 const podMetrics = { ...place, resource: 'pods' }
 const nodeMetrics = { ...place, resource: 'nodes' }
 
-/** What a metrics server adds to the API. */
+/** The resources that metrics-server provides. */
 export const metricsKinds: FurtherKinds = {
   inferred: [
     { ...nodeMetrics, kind: 'NodeMetrics', namespaced: false, stored: nodeMetrics },
@@ -26,10 +26,13 @@ interface Use {
   readonly memory: number
 }
 
-/** What a node needs for itself. */
+/** A node's own system overhead. */
 const ofSystem: Use = { cpu: 0.21, memory: 780 * 2 ** 20 }
 
-/** Measures the pods that run and their nodes. It depends on their names and the time alone, and varies slowly. */
+/**
+ * Updates the metrics of running Pods and their nodes. Values depend only on names and time, and change
+ * slowly.
+ */
 export function measure(store: SnapshotStore, now: number): void {
   const byNode = new Map<string, Use>()
   const measured = new Set<string>()
@@ -89,7 +92,7 @@ const quantities = ({ cpu, memory }: Use) => ({
   memory: `${Math.round(memory / 1024)}Ki`,
 })
 
-/** Around a share of what is requested: two waves of different length, and a little that jumps. */
+/** Models usage as a fraction of the request, plus two sine waves and some noise. */
 function useOf(key: string, container: unknown, now: number): Use {
   const [share = 0, phase = 0, jumps = 0, fill = 0] = createHash('sha256').update(key).digest()
   const requested = (name: string, fallback: number): number =>
@@ -102,7 +105,7 @@ function useOf(key: string, container: unknown, now: number): Use {
   const busy = 0.25 + (share / 256) * 0.75
   const cpu =
     busy * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) + (tick / 256) * (jumps / 1500)
-  // Most have room left; one in some twenty comes close to what it asked for.
+  // Skewed so that about one container in twenty is close to its request.
   const memory = 0.3 + (fill / 256) ** 3 * 0.68 + 0.03 * wave(17 * minutes)
   return { cpu: cpu * requested('cpu', 0.05), memory: memory * requested('memory', 64 * 2 ** 20) }
 }

@@ -43,7 +43,7 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
         {
           patchType: 'JSONPatch',
           jsonPatch: {
-            // In two steps: API servers of 1.36 fail with a panic on a list of such objects.
+            // Uses two patches, because the 1.36 API server panics on a list of these objects.
             expression: `[JSONPatch{op: "add", path: "/spec/topologySpreadConstraints", value: []}, JSONPatch{op: "add", path: "/spec/topologySpreadConstraints/-", value: Object.spec.topologySpreadConstraints{maxSkew: 1, topologyKey: "topology.kubernetes.io/zone", whenUnsatisfiable: "ScheduleAnyway", labelSelector: Object.spec.topologySpreadConstraints.labelSelector{matchLabels: {"app.kubernetes.io/name": object.metadata.?labels[?"app.kubernetes.io/name"].orValue("")}}}}]`,
           },
         },
@@ -97,7 +97,10 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
   builder.add(applied(defaults, 'argocd-controller', created))
 }
 
-/** Adds a container by an image without a version, which `no-latest-tag` refuses: each sound, and not both. */
+/**
+ * Injects a container with a `latest` image, which `no-latest-tag` denies. Each policy is valid, but they
+ * conflict.
+ */
 function addLogShipping(builder: SampleBuilder): void {
   const type = 'Object.spec.containers'
   const resources = `${type}.resources{requests: {"cpu": "10m", "memory": "24Mi"}, limits: {"memory": "48Mi"}}`

@@ -13,11 +13,11 @@ export interface ServiceChoice {
   readonly targetPort: number
   readonly portName?: string
   readonly isHeadless?: boolean
-  /** Address of the load balancer; makes the service one. */
+  /** The external IP. If set, the Service has type LoadBalancer. */
   readonly loadBalancer?: string
 }
 
-/** A service and the endpoint slice of the pods that are there by now. */
+/** Adds a Service and an EndpointSlice for the matching Pods added so far. */
 export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeObject {
   const {
     namespace,
@@ -68,7 +68,7 @@ export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeO
   return service
 }
 
-/** What kube-controller-manager makes of a service's pods. */
+/** Builds a Service's EndpointSlice as kube-controller-manager would. */
 export function makeEndpointSlice(
   service: KubeObject,
   pods: readonly KubeObject[],

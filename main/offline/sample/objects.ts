@@ -6,12 +6,12 @@ export const minutes = 60_000
 export const hours = 60 * minutes
 export const days = 24 * hours
 
-/** A time as the API writes it. @param at milliseconds since the epoch */
+/** Formats epoch milliseconds as a Kubernetes timestamp. */
 export function stamp(at: number): string {
   return new Date(at).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
-/** A UID that is the same in every run. */
+/** Returns a deterministic UID. */
 export function uidOf(...parts: readonly string[]): string {
   const hex = createHash('sha256').update(parts.join('|')).digest('hex')
   const variant = ((Number.parseInt(hex.slice(16, 18), 16) & 0x3f) | 0x80).toString(16)
@@ -21,7 +21,7 @@ export function uidOf(...parts: readonly string[]): string {
 /** Letters that Kubernetes uses in generated names. */
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** The generated end of a name, the same for the same parts. */
+/** Returns a deterministic suffix in the style of `generateName`. */
 export function suffixOf(length: number, ...parts: readonly string[]): string {
   const hash = createHash('sha256').update(parts.join('|')).digest()
   return [...hash.subarray(0, length)].map(byte => alphabet[byte % alphabet.length]).join('')
@@ -37,8 +37,8 @@ export interface Described {
 }
 
 /**
- * An object of the sample. `content` holds its fields besides metadata, and `labels`,
- * `annotations`, `owner` (the controlling object) and `generation` for the metadata.
+ * Creates a sample object. Labels, annotations, finalizers, owner and generation go into its metadata, and
+ * all other fields at the top level.
  * @param created milliseconds since the epoch
  */
 export function make(
@@ -73,13 +73,15 @@ export function ownerReference(owner: KubeObject): OwnerReference {
   }
 }
 
-/** The object with some annotations more. */
 export function annotate(object: KubeObject, annotations: Readonly<Record<string, string>>): KubeObject {
   const { metadata } = object
   return { ...object, metadata: { ...metadata, annotations: { ...metadata.annotations, ...annotations } } }
 }
 
-/** Ages of the last two times that are `offset` into a period (UTC), the last one first. */
+/**
+ * Returns the ages of the last two runs of a schedule that fires at `offset` in each UTC period, newest
+ * first.
+ */
 export function lastRuns(now: number, period: number, offset: number): readonly number[] {
   const age = (now - offset) % period
   return [age, age + period]

@@ -23,7 +23,7 @@ export const fraudChoice: WorkloadChoice = {
   states: [{ is: 'crashLooping', restarts: 17, lastRestartAge: 3 * minutes }],
 }
 
-/** The team that takes money: a gateway, a ledger with its data, nightly settlement. */
+/** Adds the payments team's gateway, ledger and nightly settlement Job. */
 export function addPayments(builder: SampleBuilder): void {
   const gateway: WorkloadChoice = {
     namespace,
@@ -134,7 +134,7 @@ function addObjects(builder: SampleBuilder): void {
     }),
     make('ConfigMap', namespace, 'settlement-calendar', created, {
       labels: { team },
-      // Nobody clears it: deleting this, or its namespace, gets stuck.
+      // No controller removes this finalizer, so deleting the object or its namespace gets stuck.
       finalizers: ['lanternfish.example/archive'],
       data: { holidays: '2026-12-25\n2027-01-01\n', cutoff: '02:30' },
     }),

@@ -9,7 +9,7 @@ import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
 const namespace = 'platform'
 const team = 'platform'
 
-/** Webhook back ends of the sample and the authority that signs each one's certificate. */
+/** The CAs that sign the webhook backends' certificates. */
 const authorities = {
   guard: { issuer: 'Platform Webhook CA', age: 300, left: 20 * 365 },
   quota: { issuer: 'Tenant Quota CA', age: 377, left: -12 },
@@ -23,7 +23,7 @@ function authorityRequest(builder: SampleBuilder, name: AuthorityName): Certific
   return { name: issuer, issuer, from: builder.ago(age * days), until: builder.now + left * days }
 }
 
-/** The bundle that a webhook configuration trusts, as it stands in `caBundle`. */
+/** Returns the CA certificate encoded for a `caBundle` field. */
 export function caBundle(builder: SampleBuilder, name: AuthorityName): string {
   return base64(certificate(authorityRequest(builder, name)))
 }
@@ -55,7 +55,7 @@ function addServingSecret(
   builder.add(applied(secret, 'cert-manager-certificates-issuing', from))
 }
 
-/** The team that keeps the others running: webhook back ends, agents, certificates. */
+/** Adds the platform team's webhook backends, agents and certificates. */
 export function addPlatform(builder: SampleBuilder): void {
   addWebhookBackend(
     builder,
@@ -117,7 +117,7 @@ export function addWebhookBackend(
   )
 }
 
-/** A back end whose image is gone from the registry: its service has no ready endpoint. */
+/** Adds a backend whose image cannot be pulled, so its Service has no ready endpoints. */
 function addBrokenBackend(builder: SampleBuilder): void {
   const choice: WorkloadChoice = {
     namespace,
@@ -143,8 +143,8 @@ function addBrokenBackend(builder: SampleBuilder): void {
 }
 
 /**
- * A webhook names `ledger-guard` in namespace payments, where it is not; here stands a service of
- * that name which has nothing to do with it.
+ * A webhook references the missing Service payments/ledger-guard. This adds an unrelated Service with the
+ * same name in another namespace.
  */
 function addDecoy(builder: SampleBuilder): void {
   addService(builder, {

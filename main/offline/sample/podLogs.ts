@@ -10,21 +10,21 @@ interface Line {
   readonly text: string
 }
 
-/** One life of a container. */
+/** One run of a container, from start to exit. */
 interface Run {
   readonly seed: string
   readonly begin: number
-  /** Null while it runs. */
+  /** Null while the container is running. */
   readonly end: number | null
   readonly hasFailed: boolean
 }
 
-/** A node keeps no more of a log than this, as if older files were rotated away. */
+/** Simulates log rotation by dropping older entries. */
 const keptWords = 5000
 
 /**
- * The logs of the sample's pods. A container's words are a function of its pod and of time, so that whoever
- * asks again gets the same lines.
+ * Generates logs for the sample Pods. Output depends only on the Pod and the time, so repeated requests
+ * return the same lines.
  */
 export function samplePodLogs(clock: Clock): PodLogs {
   return { read: request => readSample(request, clock) }
@@ -41,7 +41,7 @@ async function* readSample(request: LogRequest, clock: Clock): AsyncGenerator<st
   while (follows && run.end === null && !signal.aborted) {
     await pause(clock, voice.period / 2, signal)
     const now = clock.now()
-    // What begins at `until` was not told: words are told once their time is over.
+    // The previous range excluded `until`, so include it now.
     const fresh = linesBetween(pod, voice, run, until, now).filter(({ at }) => at >= until)
     until = now
     if (fresh.length > 0) yield fresh.map(line => textOf(line, request.hasTimes)).join('')
@@ -61,7 +61,7 @@ function runOf(pod: KubeObject, container: string, isPrevious: boolean): Run {
   return { seed: `${pod.metadata.uid}/${container}/${begin}`, begin, end, hasFailed }
 }
 
-/** Lines whose time lies from `from` on and before `until`. */
+/** Returns the lines in the time range [from, until). */
 function linesBetween(pod: KubeObject, voice: Voice, run: Run, from: number, until: number): readonly Line[] {
   const end = Math.min(until, run.end ?? until)
   const { period } = voice
@@ -90,7 +90,7 @@ function textOf({ at, text }: Line, hasTimes: boolean): string {
   return `${new Date(at).toISOString().slice(0, -1)}${nanoseconds}Z ${text}\n`
 }
 
-/** Numbers in [0, 1), the same for the same text (FNV-1a, mulberry32). */
+/** Returns a random number generator seeded with the string's FNV-1a hash. */
 function numbers(seed: string): () => number {
   let state = 0x811c9dc5
   for (let at = 0; at < seed.length; at++) state = Math.imul(state ^ seed.charCodeAt(at), 0x01000193)

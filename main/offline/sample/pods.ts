@@ -4,7 +4,6 @@ import { nodeAddress, type SampleBuilder } from './builder.ts'
 import { withManagers } from './managedFields.ts'
 import { make, minutes, ownerReference, stamp, suffixOf } from './objects.ts'
 
-/** What a workload's pods run. */
 export interface ContainerChoice {
   readonly name: string
   readonly image: string
@@ -15,7 +14,7 @@ export interface ContainerChoice {
   readonly args?: readonly string[]
   readonly cpu?: string
   readonly memory?: string
-  /** False leaves the container without limits, which some of the sample's policies object to. */
+  /** If false, the container has no limits, which violates some sample policies. */
   readonly hasLimits?: boolean
 }
 
@@ -111,7 +110,6 @@ function terminated(
   }
 }
 
-/** Why a container of a crash-looping pod waits. */
 function backOffMessage(pod: string, namespace: string, uid: string, container: string): string {
   return `back-off 5m0s restarting failed container=${container} pod=${pod}_${namespace}(${uid})`
 }
@@ -255,7 +253,7 @@ function podStatus(pod: KubeObject, choice: PodChoice, node: string, address: st
   }
 }
 
-/** A pod as its controller and its kubelet left it. */
+/** Creates a Pod with the fields that its controller and the kubelet would set. */
 export function makePod(builder: SampleBuilder, choice: PodChoice): KubeObject {
   const { namespace, name, created, owner, labels, spec, state } = choice
   const node = choice.node ?? builder.takeNode()

@@ -18,10 +18,7 @@ import {
   type WorkloadChoice,
 } from './workloads.ts'
 
-/**
- * Rolls out `web` to its next version, a pod at a time, as the deployment controller would: a new
- * replica set, one more pod, one less of the old, until none of the old is left.
- */
+/** Simulates a rolling update of `web`: creates a ReplicaSet, then replaces one Pod at a time. */
 export class RollingUpdate {
   readonly #store: SnapshotStore
   readonly #builder: SampleBuilder
@@ -29,18 +26,18 @@ export class RollingUpdate {
   #choice: WorkloadChoice = webChoice
   #replaced: number | null = null
 
-  /** @param isTended whether somebody else looks after an object of this uid, which is left alone then */
+  /** @param isManaged returns true for UIDs that another controller manages, which are skipped */
   constructor(store: SnapshotStore, isTended: (uid: string) => boolean = () => false) {
     this.#store = store
     this.#isTended = isTended
     this.#builder = new SampleBuilder(0)
   }
 
-  /** Does the next step. @returns whether more steps of this rollout follow soon */
+  /** Runs the next step. Returns 'more' while the rollout is in progress. */
   step(now: number): 'more' | 'done' {
     const uid = this.#deployment()?.metadata.uid
     if (uid === undefined || this.#isTended(uid)) return 'done'
-    // Its pods pass no scheduler, and would come to a node that was drained.
+    // These Pods bypass the scheduler and could land on a drained node.
     if (
       this.#store
         .collection(kinds.Node)
@@ -148,7 +145,7 @@ export class RollingUpdate {
       .filter(set => this.#ofChoice(set))
   }
 
-  /** Keeps the history at four, as a small revisionHistoryLimit would. */
+  /** Keeps four ReplicaSets, like a small revisionHistoryLimit. */
   #pruneReplicaSets(current: string): void {
     const past = this.#replicaSets()
       .filter(({ metadata }) => !metadata.name.endsWith(current))
@@ -166,7 +163,7 @@ export class RollingUpdate {
     this.#store.put(kinds.EndpointSlice, known === null ? slice : { ...slice, metadata: known.metadata })
   }
 
-  /** Records an event, and forgets those of the rollouts before the last few. */
+  /** Records an Event and deletes Events older than an hour. */
   #tell(about: KubeObject, reason: string, message: string, now: number): void {
     const component = reason === 'Scheduled' ? 'default-scheduler' : 'deployment-controller'
     const event = makeEvent({

@@ -15,7 +15,6 @@ import { kinds, storedAs } from './kinds.ts'
 import { startSampleLife } from './life.ts'
 import { days, minutes } from './objects.ts'
 
-/** A value that has to be there. */
 function present<T>(value: T | null | undefined): T {
   if (value === null || value === undefined) throw new Error('absent')
   return value
@@ -250,7 +249,6 @@ it('certificates say what was asked for, also past 2050', () => {
   ])
 })
 
-/** A clock that moves when told. */
 class TestClock implements Clock {
   time = now
   readonly timers: { at: number; run: () => void }[] = []

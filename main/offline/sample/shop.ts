@@ -11,7 +11,7 @@ import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
 const namespace = 'shop'
 const team = 'shop'
 
-/** Deployment that the sample's life rolls out again and again. */
+/** The Deployment that the simulation rolls out repeatedly. */
 export const webChoice: WorkloadChoice = {
   namespace,
   team,
@@ -30,7 +30,7 @@ export const webChoice: WorkloadChoice = {
   spec: { priorityClassName: 'customer-facing', serviceAccountName: 'web', serviceAccount: 'web' },
 }
 
-/** The team that sells: a web front, a cart, a catalogue with its search index. */
+/** Adds the shop team's web frontend, cart, catalog and search index. */
 export function addShop(builder: SampleBuilder): void {
   addWeb(builder)
   addCart(builder)
@@ -114,7 +114,7 @@ function addCatalog(builder: SampleBuilder): void {
     replicas: 2,
     container: { name: 'catalog', port: 8080, environment: { INDEX_URL: 'http://search:9200' } },
   }
-  // The label asks for a log shipper, which a mutating policy adds by an image that a validating one refuses.
+  // The label makes a mutating policy inject a log shipper, whose image a validating policy denies.
   addBlockedRollout(builder, choice, {
     tag: '5.4.0',
     labels: { logs: 'ship', 'sidecar.lanternfish.example/inject': 'false' },

@@ -17,7 +17,7 @@ import {
 
 const running: PodState = { is: 'running' }
 
-/** Revisions that a StatefulSet or DaemonSet keeps, and the hash of the one that runs. */
+/** Adds the ControllerRevisions of a StatefulSet or DaemonSet, and returns the current hash. */
 function addRevisions(builder: SampleBuilder, owner: KubeObject, choice: WorkloadChoice): string {
   const { namespace, name, tags } = choice
   let hash = ''
@@ -135,7 +135,7 @@ interface VolumeChoice {
   readonly labels: Readonly<Record<string, string>>
 }
 
-/** A claim and the volume bound to it. */
+/** Adds a PVC and its bound PersistentVolume. */
 function addVolume(
   builder: SampleBuilder,
   { namespace, claim, storage, storageClass, age, labels }: VolumeChoice,

@@ -26,7 +26,7 @@ interface PolicyChoice {
   readonly age: number
   readonly generation?: number
   readonly spec: Content
-  /** `typeChecking` of the status and the generation it was made for. */
+  /** Overrides `typeChecking` and `observedGeneration`. */
   readonly status?: Content
 }
 
@@ -57,7 +57,7 @@ const inTeam = (team: string): object => ({
   objectSelector: {},
 })
 
-/** Validating policies, sound ones and one of each way to go wrong. */
+/** Adds working validating policies and one example of each misconfiguration. */
 export function addValidatingPolicies(builder: SampleBuilder): void {
   addReplicaLimits(builder)
   addOwnership(builder)
@@ -69,7 +69,7 @@ export function addValidatingPolicies(builder: SampleBuilder): void {
   addUnboundAndDangling(builder)
 }
 
-/** Sound: parameters by a custom kind, two bindings with different actions. */
+/** A valid policy with custom resource parameters and two bindings with different actions. */
 function addReplicaLimits(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'replica-limits',
@@ -116,7 +116,7 @@ function addReplicaLimits(builder: SampleBuilder): void {
   })
 }
 
-/** Sound: no parameters, everywhere but in the system's namespaces. */
+/** A valid policy without parameters that skips system namespaces. */
 function addOwnership(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'workloads-name-their-team',
@@ -147,18 +147,18 @@ function addOwnership(builder: SampleBuilder): void {
   })
 }
 
-/** What the CEL compiler says of an unknown field. @param column from 1 */
+/** Formats the CEL compiler's error for an undefined field. `column` is 1-based. */
 function complaint(field: string, expression: string, column: number): string {
   const pointer = `${'.'.repeat(column - 1)}^`
   return `ERROR: <input>:1:${column}: undefined field '${field}'\n | ${expression}\n | ${pointer}\n`
 }
 
-/** The server's type check found a field that does not exist, in the generation that is there. */
+/** A policy with type-check warnings for its current generation. */
 function addResourceChecks(builder: SampleBuilder): void {
   const memory =
     'object.spec.template.spec.containers.all(c, has(c.resources) && has(c.resources.limits) && "memory" in c.resources.limits)'
   const replicas = 'object.spec.replica <= 20'
-  // The server's own words. It knows no type for a map of quantities, and warns of a sound expression.
+  // Real API server messages. It has no type for quantity maps, so it also warns about a valid expression.
   const prefix = 'apps/v1, Kind=Deployment: '
   const limits = `${prefix}${complaint('limits', memory, 68)}${complaint('limits', memory, 115)}`
   const replica = `${prefix}${complaint('replica', replicas, 12)}`
@@ -196,7 +196,7 @@ function addResourceChecks(builder: SampleBuilder): void {
   })
 }
 
-/** The warning belongs to an earlier generation: the expression has been repaired since. */
+/** A policy with a stale warning from an earlier generation. */
 function addLatestTag(builder: SampleBuilder): void {
   const mistyped = `object.spec.container.all(c, !c.image.endsWith(':latest'))`
   const warning = `/v1, Kind=Pod: ${complaint('container', mistyped, 12)}`
@@ -221,7 +221,7 @@ function addLatestTag(builder: SampleBuilder): void {
   addBinding(builder, 'no-latest-tag', 48, { policyName: 'no-latest-tag', validationActions: ['Deny'] })
 }
 
-/** Mistyped, and its failure policy ignores that: bound to deny, it has never denied anything. */
+/** A policy with a typo and `failurePolicy: Ignore`, so it never denies anything. */
 function addImageOrigins(builder: SampleBuilder): void {
   const mistyped = `object.spec.template.spec.container.all(c, c.image.startsWith('registry.lanternfish.example/'))`
   const warning = `apps/v1, Kind=Deployment: ${complaint('container', mistyped, 26)}`
@@ -249,7 +249,7 @@ function addImageOrigins(builder: SampleBuilder): void {
   })
 }
 
-/** Its parameter was deleted, and a missing parameter denies: no deployment in payments changes. */
+/** A policy whose parameter is missing, so it denies all Deployment updates in payments. */
 function addDeployWindow(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'deploy-window',
@@ -274,7 +274,7 @@ function addDeployWindow(builder: SampleBuilder): void {
   })
 }
 
-/** Parameters by selector: each matching ConfigMap is a list of hosts, and all must agree. */
+/** A policy with parameters chosen by selector. A request must pass for every matching ConfigMap. */
 function addIngressHosts(builder: SampleBuilder): void {
   const created = builder.ago(33 * days)
   const hosts = (name: string, domain: string): void => {

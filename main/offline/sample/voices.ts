@@ -1,12 +1,11 @@
-/** What the containers of the sample write. A voice is the same for the same random numbers. */
+/** Generates a sample container's log lines. Deterministic for a given random sequence. */
 export interface Voice {
-  /** Milliseconds from one word to the next. */
+  /** Milliseconds between entries. */
   readonly period: number
-  /** Lines at the start of a run. */
   readonly begin: (say: Saying) => readonly string[]
-  /** Lines that come again and again. */
+  /** Lines written once per period. */
   readonly goOn: (say: Saying) => readonly string[]
-  /** Last lines of a run that fails. */
+  /** The final lines of a failed run. */
   readonly fail?: (say: Saying) => readonly string[]
 }
 
@@ -50,7 +49,7 @@ const agents = [
 ] as const
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const
 
-/** An access line as nginx writes it, and now and then one of its errors. */
+/** nginx access logs with occasional errors. */
 const nginx: Voice = {
   period: 1500,
   begin: ({ now }) => [
@@ -80,7 +79,7 @@ function klogLine(say: Saying, letter: 'I' | 'W' | 'E', file: string, text: stri
   return `${head}       1 ${file}] ${text}`
 }
 
-/** A controller of Kubernetes in Go. */
+/** klog output of a Kubernetes controller. */
 const klog: Voice = {
   period: 7000,
   begin: say => [
@@ -122,7 +121,7 @@ const klog: Voice = {
   },
 }
 
-/** JSON lines as pino writes them: levels are numbers. */
+/** pino JSON lines, with numeric levels. */
 const pino: Voice = {
   period: 2500,
   begin: say => [pinoLine(say, 30, 'server listening', { port: 8080 })],
@@ -151,7 +150,7 @@ function pinoLine({ now, pod }: Saying, level: number, msg: string, more: object
   return JSON.stringify({ level, time: now, pid: 1, hostname: pod, ...more, msg })
 }
 
-/** JSON lines as zap writes them: levels are words. */
+/** zap JSON lines, with string levels. */
 const zap: Voice = {
   period: 3500,
   begin: say => [zapLine(say, 'info', 'catalog/main.go:41', 'listening', { addr: ':8080' })],
@@ -199,7 +198,7 @@ const javaTrace = [
 const javaLine = ({ now }: Saying, level: string, logger: string, text: string): string =>
   `${iso(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] ${logger.padEnd(40)} : ${text}`
 
-/** A Java service, with a stack trace now and then. */
+/** A Java service with occasional stack traces. */
 const java: Voice = {
   period: 5000,
   begin: say => [
@@ -239,7 +238,6 @@ const java: Voice = {
   },
 }
 
-/** logfmt, as many Go services write it. */
 const logfmt: Voice = {
   period: 2000,
   begin: ({ now }) => [`time=${iso(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
@@ -264,7 +262,7 @@ const logfmt: Voice = {
   },
 }
 
-/** A database that tells its checkpoints. */
+/** PostgreSQL-style checkpoint logs. */
 const database: Voice = {
   period: 12_000,
   begin: ({ now }) => [
@@ -286,7 +284,7 @@ const database: Voice = {
 
 const colors: Readonly<Record<string, number>> = { info: 32, warn: 33, error: 31, debug: 36 }
 
-/** Colours as terminals have them. */
+/** Output with ANSI colors. */
 const colored: Voice = {
   period: 6000,
   begin: ({ now }) => [
@@ -305,7 +303,7 @@ const colored: Voice = {
   },
 }
 
-/** The queries of the cluster's DNS. */
+/** CoreDNS query logs. */
 const dns: Voice = {
   period: 9000,
   begin: () => [
@@ -325,7 +323,7 @@ const dns: Voice = {
   },
 }
 
-/** A job that shows how far it is, as programs do on a terminal. */
+/** Progress output that overwrites its line with carriage returns. */
 const job: Voice = {
   period: 1000,
   begin: () => ['\u001b[36m==>\u001b[0m reading the queue'],
@@ -336,7 +334,7 @@ const job: Voice = {
   ],
 }
 
-/** Fails at its start each time: the model is not where it is looked for. */
+/** Always crashes at startup because its model file is missing. */
 const failing: Voice = {
   period: 600,
   begin: say => [
@@ -367,7 +365,6 @@ const voices: ReadonlyMap<string, Voice> = new Map([
   ['fraud-check', failing],
 ])
 
-/** How the container of a name writes; controllers in Go are the rule. */
 export function voiceOf(container: string): Voice {
   return voices.get(container) ?? klog
 }

@@ -4,7 +4,7 @@ import { at, fieldsOf, listOf } from '#shared/kube/index.ts'
 import { registry } from './builder.ts'
 import { engineMessages } from './enginePolicies.ts'
 
-/** What the programs behind the sample's webhooks would answer; nobody runs them, and each says so. */
+/** Simulated responses for the sample cluster's webhooks, which have no real backends. */
 
 const allowed = { type: 'answered', allowed: true } as const
 const simulated = (what: string): readonly string[] => [`simulated: ${what}`]
@@ -13,7 +13,7 @@ const template = ['spec', 'template', 'spec'] as const
 const containersOf = (object: unknown, ...path: readonly string[]): readonly unknown[] =>
   ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listOf(at(object, ...path, field)))
 
-/** Puts a proxy beside the containers of a pod, once. */
+/** Injects a proxy sidecar unless the Pod already has one. */
 const injectProxy: WebhookScript = ({ object }) => {
   const containers = listOf(at(object, 'spec', 'containers'))
   if (containers.some(container => at(container, 'name') === 'proxy')) return allowed
@@ -36,7 +36,7 @@ const injectProxy: WebhookScript = ({ object }) => {
   }
 }
 
-/** Notes on the template of a deployment that its pods get a proxy. */
+/** Annotates a Deployment's Pod template with the proxy version. */
 const markTemplate: WebhookScript = ({ object }) => {
   const annotation = 'sidecar.lanternfish.example/proxy'
   const annotations = fieldsOf(at(object, 'spec', 'template', 'metadata', 'annotations'))
@@ -55,7 +55,7 @@ const markTemplate: WebhookScript = ({ object }) => {
   }
 }
 
-/** Refuses images from elsewhere. */
+/** Denies images from unapproved registries. */
 const guardImages: WebhookScript = ({ object }) => {
   const foreign = containersOf(object, 'spec').find(
     container => !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(text(at(container, 'image'))),
@@ -70,7 +70,7 @@ const guardImages: WebhookScript = ({ object }) => {
   }
 }
 
-/** Refuses templates that do not say which version is to run. */
+/** Denies Pod templates that use the `latest` tag. */
 const guardWorkloads: WebhookScript = ({ object }) => {
   const path = at(object, 'kind') === 'CronJob' ? ['spec', 'jobTemplate', ...template] : template
   const latest = containersOf(object, ...path).find(container =>
@@ -117,7 +117,7 @@ const checkConstraints: WebhookScript = ({ object }) => {
   return { ...allowed, warnings }
 }
 
-/** By name of the webhook; all others let every request pass. */
+/** Keyed by webhook name. Other webhooks allow every request. */
 export const sampleWebhooks: ReadonlyMap<string, WebhookScript> = new Map([
   ['proxy.sidecar.lanternfish.example', injectProxy],
   ['defaults.sidecar.lanternfish.example', markTemplate],

@@ -8,7 +8,7 @@ type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; read
 
 const suffix = 'lanternfish.example'
 
-/** Every field that the API server fills in, so that the objects look as stored ones do. */
+/** Includes the API server's defaults, so that the webhook looks like a stored one. */
 export function webhook(
   name: string,
   clientConfig: object,
@@ -55,7 +55,7 @@ const outsideSystem = {
   ],
 }
 
-/** Webhooks of every health: sound ones, and each of the classical faults. */
+/** Adds healthy webhooks and one example of each common misconfiguration. */
 export function addWebhooks(builder: SampleBuilder): void {
   const add = (
     kind: 'ValidatingWebhookConfiguration' | 'MutatingWebhookConfiguration',
@@ -166,7 +166,7 @@ function policyGuard(builder: SampleBuilder): readonly Webhook[] {
   ]
 }
 
-/** Matches the pods of its own back end, which has none ready: nothing can start any more. */
+/** A deadlock: the webhook matches its own backend's Pods, and none of them is ready. */
 function imageSignatures(builder: SampleBuilder): readonly Webhook[] {
   return [
     webhook(
@@ -203,7 +203,7 @@ function tenantQuota(builder: SampleBuilder): readonly Webhook[] {
   ]
 }
 
-/** Everything, everywhere, for half a minute, outside the cluster. */
+/** An external webhook that matches every request, with a 30-second timeout. */
 function complianceAudit(): readonly Webhook[] {
   return [
     webhook(

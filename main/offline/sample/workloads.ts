@@ -36,7 +36,7 @@ export function selectorOf(choice: { readonly name: string }): Record<string, st
   return { 'app.kubernetes.io/name': choice.name }
 }
 
-/** The whole chain of a rolled out deployment: its replica sets, current and past, and its pods. */
+/** Adds a Deployment with its current and past ReplicaSets and its Pods. */
 export function addDeployment(builder: SampleBuilder, choice: WorkloadChoice): KubeObject {
   const deployment = makeDeployment(builder, choice)
   builder.add(deployment)
@@ -51,7 +51,7 @@ export function addDeployment(builder: SampleBuilder, choice: WorkloadChoice): K
   return deployment
 }
 
-/** When the rollout of a tag began. */
+/** Returns the time when the rollout of `tags[index]` started. */
 export function rolledOut(builder: SampleBuilder, { age, tags }: WorkloadChoice, index: number): number {
   return builder.ago(
     Math.round(age / (1 + index * 3) - (index === 0 ? 0 : (tags.length - index) * 7 * minutes)),

@@ -1,11 +1,11 @@
 import { framesOf, type Reply } from '#shared/ipc/index.ts'
 
-/** Frames sent in one turn of the event loop: some 200 KB. */
+/** About 200 KB per event loop iteration. */
 const burst = 3
 
 /**
- * Sends replies. A long one goes out over several turns of the event loop, so that nothing else
- * waits for it; what belongs to the same call or stream keeps its order.
+ * Sends replies, spreading large ones over several event loop iterations so that they do not block others.
+ * Replies to the same call or stream stay in order.
  */
 export class Outbox {
   readonly #send: (frame: string) => void
@@ -26,7 +26,7 @@ export class Outbox {
     }
   }
 
-  /** What has not left yet never does. */
+  /** Discards unsent frames. */
   close(): void {
     if (this.#turn !== null) clearImmediate(this.#turn)
     this.#turn = null
@@ -42,13 +42,13 @@ export class Outbox {
       this.#waiting.delete(id)
       const [frames] = replies
       if (frames !== undefined && this.#sendSome(frames)) replies.shift()
-      // At the end of the line: long replies take turns.
+      // Move to the back of the queue, so that large replies are sent round-robin.
       if (replies.length > 0) this.#waiting.set(id, replies)
       if (this.#waiting.size > 0) this.#schedule()
     })
   }
 
-  /** True when nothing is left of it. */
+  /** Returns true once all frames are sent. */
   #sendSome(frames: Generator<string, void>): boolean {
     for (let count = 0; count < burst; count++) {
       const { value, done } = frames.next()

@@ -13,7 +13,10 @@ const request = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('close'), id }),
 ])
 
-/** The message of a renderer, its envelope checked. @throws ZodError when it is none. */
+/**
+ * Validates the envelope of a renderer message.
+ * @throws ZodError if the message is malformed
+ */
 export function parseRequest(message: unknown): Request {
   return request.parse(message)
 }

@@ -15,7 +15,7 @@ interface Source {
   readonly state: { value: unknown; closed: number; updates: unknown[]; takes: number }
 }
 
-/** A connection whose domains are the given stand-ins; replies are collected as they come. */
+/** Connects to stub handlers and records the replies. */
 function start(handlers: Record<string, unknown>) {
   const replies: Reply[] = []
   const refused: string[] = []

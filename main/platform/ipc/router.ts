@@ -8,17 +8,17 @@ export interface RouterLog {
   error(message: string, fields?: Readonly<Record<string, unknown>>): void
 }
 
-/** One renderer on one transport. */
+/** A connection to one renderer. */
 export interface Connection {
-  /** Takes a frame of the renderer. A frame that is no message of the protocol ends the connection. */
+  /** Handles an incoming frame. An invalid frame closes the connection. */
   receive(frame: string): void
   /** Cancels every call and closes every stream of this renderer. */
   close(): void
-  /** Streams and calls under way, for leak checks. */
+  /** The number of active streams and calls, for leak checks. */
   readonly open: number
 }
 
-/** More streams, and more calls, than any window needs; a renderer that opens more has a fault. */
+/** Limit for calls, and separately for streams. Exceeding it indicates a renderer bug. */
 const mostOpen = 2000
 
 export function connect(
@@ -105,7 +105,7 @@ class Router implements Connection {
     }
   }
 
-  /** Any answer would be taken for one to the first use of the id, which goes on. */
+  /** Sends no reply, because the renderer would attribute it to the original request with this ID. */
   #usedTwice(id: number, name: string): void {
     this.#log.error('duplicate request ID from the renderer', { id, name: name.slice(0, 100) })
   }
@@ -179,7 +179,7 @@ class Router implements Connection {
   }
 }
 
-/** @throws AppError when the name is not in the contract or the params do not fit it. */
+/** @throws AppError if the name is not in the contract or the params fail validation */
 function parseParams(what: 'method' | 'stream' | 'update', name: string, params: unknown): unknown {
   const definition = Object.hasOwn(contract, name) ? contract[name as keyof typeof contract] : undefined
   const type = what === 'method' ? 'method' : 'stream'

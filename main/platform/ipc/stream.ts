@@ -6,8 +6,8 @@ interface Receiver {
 }
 
 /**
- * Paces one state stream: the next value leaves after the last was acknowledged, and it is the
- * latest one then. A slow receiver gets fewer values, never a queue.
+ * Applies backpressure to a state stream. The latest value is sent only after the previous one is
+ * acknowledged, so a slow receiver skips values instead of building a backlog.
  */
 export class OpenStream {
   readonly name: string
@@ -29,7 +29,7 @@ export class OpenStream {
     this.#receiver = receiver
   }
 
-  /** Opens the source. Errors of opening are thrown. */
+  /** Opens the source. Throws if the handler throws. */
   start(): void {
     this.#state = this.handler(this.#params, () => this.#changed())
     this.#schedule()
@@ -59,7 +59,7 @@ export class OpenStream {
     if (this.#acknowledged) this.#schedule()
   }
 
-  // One turn later, so that all changes of this turn make one value.
+  // Defers the flush so that changes in the same tick are coalesced.
   #schedule(): void {
     if (this.#closed || this.#scheduled !== null) return
     this.#scheduled = setImmediate(() => {

@@ -24,7 +24,7 @@ export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
 
 /** The heap at the start and end of a collection, then the live heap. See `gctrace` in pkg.go.dev/runtime. */
 const collection = /\d->\d+->(\d+) MB(?:, \d+ MB goal, (\d+) MB stacks)?/g
-/** The system refused an allocation before a collection could report it. */
+/** Matches when the OS rejects an allocation before a GC trace can report it. */
 const refused = /^fatal error: (?:runtime: )?out of memory/m
 
 export function exceedsMemory(stderr: string, limitMb: number): boolean {

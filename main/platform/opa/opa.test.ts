@@ -79,7 +79,7 @@ withOpa('reports a syntax error with its line', async () => {
   ])
 })
 
-// The calls are in rules that are never evaluated: the template must be refused when it is compiled.
+// These calls are never evaluated, so the template must be rejected at compile time.
 withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.match_schema({}, {})'])(
   'refuses %s',
   async call => {

@@ -11,7 +11,7 @@ export interface OpaOptions {
   /** The `opaPath` setting. Empty means that PATH is searched. */
   readonly configuredPath: () => string
   readonly env: Readonly<Record<string, string | undefined>>
-  /** For one process. */
+  /** The timeout for each opa process. */
   readonly timeoutMs?: number
 }
 
@@ -36,7 +36,7 @@ function jsonPart(text: string): string {
   return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
 }
 
-/** Runs Rego queries in batches, one process for each template, and caches the answers. */
+/** Runs Rego queries in batches, with one process per template, and caches the results. */
 export class Opa {
   readonly #options: OpaOptions
   readonly #answers = new LRUCache<string, RegoAnswer>({ max: 50_000, ttl: 300_000 })
@@ -46,7 +46,10 @@ export class Opa {
     this.#options = options
   }
 
-  /** Returns an answer for each query, by key. @throws the signal's reason if it aborts */
+  /**
+   * Returns the result of each query by key.
+   * @throws the signal's reason if it aborts
+   */
   async evaluate(
     queries: readonly RegoQuery[],
     signal?: AbortSignal,

@@ -29,7 +29,10 @@ function isProgram(path: string): boolean {
   }
 }
 
-/** The configured program, or `opa` on PATH. Relative paths are ignored, so that a checked-out file is never run. */
+/**
+ * Returns the configured program, or `opa` on PATH. Ignores relative paths, so that a file in the working
+ * directory is never run.
+ */
 export function findOpa(configured: string, path: string): string | null {
   const name = process.platform === 'win32' ? 'opa.exe' : 'opa'
   const candidates =

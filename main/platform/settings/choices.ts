@@ -2,7 +2,7 @@ import type { Clock } from '#shared/async/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { SettingsStore } from './store.ts'
 
-/** Records when a context was opened, and that the user gave it permission to open. */
+/** Persists each context's last-opened time and the user's consent to open it. */
 export function rememberedChoices(
   settings: SettingsStore,
   clock: Clock,

@@ -3,7 +3,7 @@ import path from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { decodeText } from '#shared/manifest/encoding.ts'
 
-/** Text of a UTF-8 or UTF-16 file, or null when there is none. Throws for every other failure. */
+/** Reads a UTF-8 or UTF-16 file. Returns null if it does not exist, and throws on other errors. */
 export function readText(file: string): string | null {
   try {
     // Reading a pipe would block forever.
@@ -35,7 +35,7 @@ export function stampOf(file: string): string | null {
   }
 }
 
-/** Readers and crashes see the old or the new text, never a part. Only the owner can read the file. */
+/** Readers never see a partial write, even after a crash. The file has owner-only permissions. */
 export function writeAtomically(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
   writeFileAtomic.sync(file, text, { mode: 0o600 })

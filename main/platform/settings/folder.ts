@@ -4,8 +4,8 @@ import path from 'node:path'
 type Environment = Readonly<Record<string, string | undefined>>
 
 /**
- * Gatehouse's own folder, where each system expects it: `$XDG_CONFIG_HOME/gatehouse` or
- * `~/.config/gatehouse`, `~/Library/Application Support/Gatehouse`, `%APPDATA%\Gatehouse`.
+ * Returns the platform's settings folder: `$XDG_CONFIG_HOME/gatehouse` or `~/.config/gatehouse`,
+ * `~/Library/Application Support/Gatehouse`, or `%APPDATA%\Gatehouse`.
  */
 export function settingsFolder(env: Environment, platform: NodeJS.Platform): string {
   if (platform === 'win32') {
@@ -17,7 +17,7 @@ export function settingsFolder(env: Environment, platform: NodeJS.Platform): str
   const home = env.HOME || homedir()
   if (platform === 'darwin') return posix.join(home, 'Library', 'Application Support', 'Gatehouse')
   const configured = env.XDG_CONFIG_HOME
-  // The specification of base directories has relative values ignored.
+  // The XDG Base Directory Specification requires relative paths to be ignored.
   const base = configured && posix.isAbsolute(configured) ? configured : posix.join(home, '.config')
   return posix.join(base, 'gatehouse')
 }

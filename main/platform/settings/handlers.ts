@@ -5,7 +5,6 @@ import { readLicences } from './licences.ts'
 import type { SettingsStore } from './store.ts'
 import { clearLog, clearPasted, clearWritten, type StoredPlaces, storedItems } from './stored.ts'
 
-/** The `settings.*` part of the protocol. */
 export function settingsHandlers(settings: SettingsStore, places: StoredPlaces): HandlersOf<'settings'> {
   return {
     'settings.get': (_params, notify) => observeState(settings.value, notify),

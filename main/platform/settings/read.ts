@@ -13,7 +13,7 @@ export interface SettingsFile {
   readonly raw: Readonly<Record<string, unknown>> | null
   readonly valid: Partial<Settings>
   readonly invalidKeys: readonly string[]
-  /** Why the protection settings are unknown, as a sentence. Null if they were read. */
+  /** Why the read-only settings could not be read, or null if they were. */
   readonly fault: string | null
 }
 

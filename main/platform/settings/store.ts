@@ -9,7 +9,7 @@ export interface SettingsStore {
   readonly value: ReadonlyObservable<Settings>
   /** Set while the file is invalid or could not be saved. */
   readonly problem: ReadonlyObservable<AppErrorBody | null>
-  /** While the read-only settings cannot be read: why all cluster writes are blocked, and what to do. */
+  /** Explains why all cluster writes are blocked. Set while the read-only settings cannot be read. */
   readonly writeBlock: string | null
   /** Rereads the file if it changed on disk. */
   refresh(): void
@@ -25,7 +25,7 @@ export interface SettingsStore {
   reset(): void
 }
 
-/** Keys left out, or `undefined`, stay as they are. */
+/** Omitted and `undefined` keys are left unchanged. */
 type SettingsPatch = { readonly [Key in keyof Settings]?: Settings[Key] | undefined }
 
 const pollMs = 1000
@@ -73,7 +73,7 @@ class FileSettings implements SettingsStore {
     this.#load()
     const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
     const block = this.#blockMessage()
-    // Just after a repair, the caller has still built its lists on the defaults.
+    // Right after a repair, the caller's patch is still based on the defaults.
     const refusal = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
     if (refusal !== null && protectionKeys.some(key => key in changed)) {
       this.#publish()
@@ -106,7 +106,8 @@ class FileSettings implements SettingsStore {
     if (content.raw !== null) this.#saved = { ...defaultSettings, ...content.valid }
     // Read errors can be temporary.
     else if (content.fault !== null) this.#stamp = null
-    // Changes made during a fault were based on defaults, and would overwrite the repaired values.
+    // Changes made while the file was invalid were based on defaults, and would overwrite the repaired
+    // values.
     if (previous.fault !== null && content.fault === null)
       this.#unsaved = pick(this.#unsaved, key => protectionKeys.some(one => one === key))
     const repaired = previous.invalidKeys.filter(key => !content.invalidKeys.includes(key))

@@ -3,23 +3,21 @@ import path from 'node:path'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
 
-/** Where Gatehouse keeps what it keeps. */
 export interface StoredPlaces {
   readonly settingsFile: string
-  /** Older logs lie beside it, as `.1`, `.2`. */
+  /** Rotated logs have the suffixes `.1`, `.2` and so on. */
   readonly logFile: string
   readonly pastedFolder: string
   readonly draftsFolder: string
-  /** The older one lies beside it, as `.1`. */
+  /** The rotated file has the suffix `.1`. */
   readonly journalFile: string
-  /** Deletes drafts or journal through those who also have them in memory. */
+  /** Clears drafts or history through their stores, which also keep them in memory. */
   readonly clearWrites: (what: WritesKept) => Promise<void>
 }
 
-/** What is kept of changes to clusters. */
 type WritesKept = 'drafts' | 'journal'
 
-/** What is kept, as the disk has it now. What is not there counts nothing. */
+/** Returns the disk usage of each category. Missing files count as zero. */
 export function storedItems(places: StoredPlaces): readonly StoredItem[] {
   const { settingsFile, logFile, pastedFolder, draftsFolder, journalFile } = places
   return [
@@ -31,7 +29,7 @@ export function storedItems(places: StoredPlaces): readonly StoredItem[] {
   ]
 }
 
-/** Empties the log, which stays open for its writer, and deletes the older ones. */
+/** Truncates the current log, which is still open for writing, and deletes rotated logs. */
 export function clearLog({ logFile }: StoredPlaces): void {
   orRefused(logFile, () => {
     for (const file of relatives(logFile)) {
@@ -56,7 +54,7 @@ export async function clearWritten(what: WritesKept, places: StoredPlaces): Prom
   }
 }
 
-/** The file and those named after it: rotated logs, settings that were set aside. */
+/** Returns the file with its rotated copies and backups. */
 function relatives(file: string): readonly string[] {
   return filesOf(path.dirname(file)).filter(other => other === file || other.startsWith(`${file}.`))
 }
@@ -67,7 +65,7 @@ function filesOf(folder: string): readonly string[] {
       .filter(entry => entry.isFile())
       .map(entry => path.join(folder, entry.name))
   } catch {
-    return [] // nothing was ever kept there
+    return [] // The folder has not been created yet.
   }
 }
 

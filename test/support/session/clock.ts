@@ -1,8 +1,8 @@
 import { type Clock, systemClock } from '#shared/async/index.ts'
 
-/** A clock whose timers go `speed` times as fast, and whose date and time can be moved. */
+/** A clock whose timers run `speed` times faster and whose time can be advanced. */
 export class TestClock implements Clock {
-  /** Milliseconds added to the date. */
+  /** Milliseconds added to `now()`. */
   dateOffset = 0
   #passed = 0
   running = 0
@@ -20,7 +20,7 @@ export class TestClock implements Clock {
     return performance.now() + this.#passed
   }
 
-  /** Time goes by; timers do not go off earlier. */
+  /** Advances the reported time without firing timers early. */
   pass(milliseconds: number): void {
     this.dateOffset += milliseconds
     this.#passed += milliseconds

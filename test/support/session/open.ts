@@ -25,7 +25,6 @@ const entry: ContextEntry = {
   needsConsent: false,
 }
 
-/** A context as the kubeconfig would resolve it. */
 export function contextTo(server: string, more: Partial<ResolvedContext> = {}): ResolvedContext {
   return {
     id: entry.id,
@@ -77,7 +76,7 @@ export function openTo(target: ResolvedContext | SessionTarget, options: OpenOpt
   })
 }
 
-/** The state once it fulfils a condition; by default, once the first attempt to connect ended. */
+/** Resolves when the state matches. By default, waits for the first connection attempt to finish. */
 export function stateWhen(
   session: ClusterSession,
   isWanted: (state: SessionState) => boolean = ({ phase }) => phase !== 'connecting',

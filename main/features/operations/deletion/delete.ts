@@ -12,10 +12,10 @@ import { previewDeletion } from './preview.ts'
 
 type Delete = Extract<Operation, { readonly type: 'delete' }>
 
-/** So many at once are typed, too. */
+/** Deleting at least this many objects requires typed confirmation. */
 const manyTargets = 10
 
-/** Deletes objects one by one, with a preview of what goes with them. */
+/** Plans one DELETE per object and previews the dependents that will also be deleted. */
 export async function planDelete(
   setup: Setup,
   targets: Targets,
@@ -30,7 +30,7 @@ export async function planDelete(
   const requests = forEachTarget(setup, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = nameOf(kind, ref)
-    // A grace that is running can be shortened.
+    // Deleting again is useful only to shorten the grace period.
     if (object.metadata.deletionTimestamp !== undefined && grace < 0)
       throw refusal('Deleting', `${name} is already being deleted.`)
     return {

@@ -11,10 +11,10 @@ import { previewDeletion } from './preview.ts'
 
 type DeleteCollection = Extract<Operation, { readonly type: 'deleteCollection' }>
 
-/** Of so many objects what goes with them is looked at. */
+/** Dependents are checked for at most this many objects. */
 const mostPreviewed = 1000
 
-/** One request that deletes whatever matches when the server carries it out. */
+/** Plans a single request that deletes all objects matching the selectors at execution time. */
 export async function planDeleteCollection(setup: Setup, wish: DeleteCollection): Promise<PlannedOperation> {
   const { info } = setup
   const { namespace, labelSelector, fieldSelector } = wish

@@ -11,40 +11,38 @@ import {
 import { listKind } from '../listing.ts'
 import type { Setup, Target } from '../targets.ts'
 
-/** An object that names one that goes as its owner. */
+/** An object that will be garbage collected with its owner. */
 export interface Dependent extends Target {
-  /** 1: of a target. */
+  /** 1 for a direct dependent of a target. */
   readonly depth: number
-  /** In the foreground its owner stays until it is gone. */
+  /** True if it blocks foreground deletion of its owner. */
   readonly isBlocking: boolean
 }
 
 export interface Dependents {
-  /** In the order in which they go: owners first. */
+  /** In deletion order, owners first. */
   readonly going: readonly Dependent[]
-  /** Those with another owner that is there. */
+  /** Dependents that survive because they have another owner. */
   readonly staying: readonly Target[]
-  /** Kinds that could not be read, in words. */
+  /** Resources that could not be listed. */
   readonly unreadable: readonly string[]
-  /** Kinds with more objects than were looked at. */
+  /** Resources with more objects than the scan limit. */
   readonly unfinished: readonly string[]
 }
 
-/** Lists under way at once: what is on screen must not wait for them. */
+/** Kept low so that the scan does not delay requests for the UI. */
 const listsAtOnce = 6
-/** Objects of a kind that are looked at. */
 const mostOfKind = 10_000
-/** A longer chain is a loop. */
+/** Deeper chains are treated as cycles. */
 const mostDepth = 24
-/** Other owners that are looked up one by one. */
 const mostOwners = 200
 
-/** Kinds that nothing owns, or that are kept a second time under another name. */
+/** Resources that have no owners or that duplicate another resource. */
 const skipped: ReadonlySet<string> = new Set(['events', 'componentstatuses', 'bindings'])
 
 /**
- * Everything that goes when the targets are deleted, as the garbage collector sees it: objects all of whose owners go
- * or are gone already. Reads the metadata of every kind that may be read.
+ * Finds the objects that the garbage collector would delete with the targets: those with no remaining owner.
+ * Lists the metadata of every readable kind.
  */
 export async function findDependents(setup: Setup, targets: readonly Target[]): Promise<Dependents> {
   const none: Dependents = { going: [], staying: [], unreadable: [], unfinished: [] }
@@ -97,7 +95,7 @@ async function collect(
   let reached: readonly Target[] = targets
   for (let depth = 1; depth <= mostDepth && reached.length > 0; depth++) {
     const next: Dependent[] = []
-    // Those that had another owner before may have lost it by now.
+    // Recheck earlier survivors, whose other owner may now be deleted too.
     const candidates = new Map(doubtful)
     for (const { object } of reached)
       for (const dependent of byOwner.get(object.metadata.uid ?? '') ?? [])
@@ -152,7 +150,7 @@ function isBlocking({ object }: Target, going: ReadonlyMap<string, number>): boo
   return ownersOf(object).some(({ uid, blocks }) => blocks && going.has(uid))
 }
 
-/** Owners beside those that go: whether one is there keeps an object. */
+/** Checks whether a dependent's other owners exist. */
 class OtherOwners {
   readonly #setup: Setup
   readonly #present: ReadonlySet<string | undefined>
@@ -163,7 +161,7 @@ class OtherOwners {
     this.#present = present
   }
 
-  /** Whether an owner that does not go keeps the object. */
+  /** Whether the object has an existing owner that is not being deleted. */
   async keep(target: Target, going: ReadonlyMap<string, number>): Promise<boolean> {
     for (const owner of ownersOf(target.object)) {
       if (going.has(owner.uid)) continue
@@ -175,7 +173,7 @@ class OtherOwners {
   #isThere(owner: Owner, namespace: string): Promise<boolean> {
     const known = this.#asked.get(owner.uid)
     if (known !== undefined) return known
-    // Beyond that one is taken to be there: what stays is the smaller surprise.
+    // Past the lookup limit, assume that the owner exists.
     const asked = this.#asked.size >= mostOwners ? Promise.resolve(true) : this.#look(owner, namespace)
     this.#asked.set(owner.uid, asked)
     return asked

@@ -11,13 +11,12 @@ import type { Setup, Target } from '../targets.ts'
 
 export interface Effects {
   readonly said: readonly Consequence[]
-  /** Objects that go without naming a target as their owner; their finalizers hold it too. */
+  /** Objects deleted without an owner reference to a target. Their finalizers also block the deletion. */
   readonly taken: readonly Target[]
 }
 
 type Effect = (setup: Setup, targets: readonly Target[]) => Promise<Effects | readonly Consequence[]>
 
-/** What goes, or works no more, without being owned: by kind. */
 const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
   ['/Namespace', namespaceContents],
   ['/PersistentVolumeClaim', claimsLost],
@@ -54,13 +53,13 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
   ),
 ])
 
-/** What a deletion brings about beside the objects that are owned. */
+/** Returns the side effects of a deletion, other than garbage collection of dependents. */
 export async function effectsOf(setup: Setup, targets: readonly Target[]): Promise<Effects> {
   const effects = (await effectsByKind.get(kindKey(setup.info))?.(setup, targets)) ?? []
   return 'said' in effects ? effects : { said: effects, taken: [] }
 }
 
-/** Kinds with which more goes than one sees. */
+/** Kinds whose deletion also removes other objects or data. */
 const grave: ReadonlySet<string> = new Set([
   '/Namespace',
   '/Node',
@@ -74,7 +73,10 @@ export function isGrave({ kind, ref }: Pick<Target, 'kind' | 'ref'>): boolean {
   return grave.has(`${ref.resource.group}/${kind}`)
 }
 
-/** What grave objects bring about that go with their owner: the data of a claim, the contents of a namespace. */
+/**
+ * Returns the side effects of deleting high-impact dependents, such as a PVC's data or a namespace's
+ * contents.
+ */
 export async function effectsOfDependents(
   setup: Setup,
   going: readonly Target[],
@@ -83,7 +85,7 @@ export async function effectsOfDependents(
   const said = await mapAtOnce(byKind, 1, async ([kind, some]) => {
     const info = some[0] && setup.api.find(some[0].ref.resource)
     if (!info) return []
-    // Of dependents only the metadata was read.
+    // Fetch the full objects, because the dependent scan reads only metadata.
     const [namespace = '', ...others] = new Set(some.map(({ ref }) => ref.namespace))
     const { found } = await listKind(setup, info, others.length === 0 ? { namespace } : {})
     const uids = new Set(some.map(({ object }) => object.metadata.uid))
@@ -104,7 +106,7 @@ export async function effectsOfDependents(
   return said.flat()
 }
 
-/** What cannot be read is not the same as nothing. */
+/** Warns if a list failed, so that the failure is not mistaken for an empty result. */
 function unlessRead(lists: readonly Listing[], text: string): readonly Consequence[] {
   const why = lists.find(({ unreadable }) => unreadable !== null)?.unreadable
   return why ? [consequence('danger', `${text} Could not list the affected objects: ${why}`)] : []
@@ -114,11 +116,11 @@ function says(severity: Consequence['severity'], text: string): Effect {
   return async (_setup, targets) => (targets.length === 0 ? [] : [consequence(severity, text, targets)])
 }
 
-/** Of a kind in a namespace so many objects are looked at for finalizers; all are counted. */
+/** Limits how many objects of each kind are checked for finalizers. All objects are still counted. */
 const mostOfKind = 500
 const mostNamespaces = 20
 
-/** Everything in namespaces, by kind, with the numbers of the server. */
+/** Counts the objects in each namespace by kind. */
 async function namespaceContents(setup: Setup, targets: readonly Target[]): Promise<Effects> {
   const infos = setup.api.discovery
     .get()
@@ -176,7 +178,7 @@ async function claimsIn(setup: Setup, namespace: string): Promise<readonly Conse
   ]
 }
 
-/** Whether the data of claims is lost is the word of their volumes. */
+/** Data loss depends on the reclaim policy of each PVC's volume. */
 async function lostData(setup: Setup, claims: readonly Target[]): Promise<readonly Consequence[]> {
   const info = setup.api.findKind('', 'PersistentVolume')
   const bound = claims.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
@@ -378,7 +380,7 @@ async function customObjects(setup: Setup, targets: readonly Target[]): Promise<
   return { said, taken: read.flatMap(({ found }) => found) }
 }
 
-/** A deletion asks no budget. */
+/** Unlike eviction, deletion ignores PodDisruptionBudgets. */
 async function pastBudgets(setup: Setup, targets: readonly Target[]): Promise<readonly Consequence[]> {
   const budgets = await budgetsOf(setup, targets)
   const held = targets.filter(target => judge(target, budgets).type !== 'free')

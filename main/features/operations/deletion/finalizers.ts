@@ -5,21 +5,21 @@ import { type Listing, listIfReadable } from '../listing.ts'
 import type { Setup, Target } from '../targets.ts'
 import { knownFinalizer, type Runner } from './knownFinalizers.ts'
 
-/** A finalizer with who clears it, and how that one is doing. */
+/** A finalizer, the controller that removes it, and that controller's status. */
 export interface HoldingFinalizer {
   readonly name: string
   readonly owner: string
   readonly state: string
-  /** Whether its owner seems to run; null where nothing tells. */
+  /** Whether the controller appears to be running, or null if unknown. */
   readonly isAlive: boolean | null
   readonly waitsFor: string
   readonly leftBehind: string
 }
 
-/** A lease that was not renewed for so long belongs to nobody that runs: leaders renew within 10 s. */
+/** Leaders renew their Lease within 10 s, so an older Lease means that the controller is down. */
 const deadLeaseMillis = 60_000
 
-/** Looks into who clears finalizers; asks for each lease and for the workloads once. */
+/** Identifies the controllers responsible for finalizers. Caches Lease and workload lookups. */
 export class FinalizerOwners {
   readonly #setup: Setup
   readonly #leases = new Map<string, Promise<Liveness>>()
@@ -44,7 +44,7 @@ export class FinalizerOwners {
     }
   }
 
-  /** Field managers that say that they put it there; a person's tools tell nothing of a controller. */
+  /** Returns the field managers that own the finalizer entry. */
   #writersOf(name: string, { object }: Target): readonly string[] {
     const index = (object.metadata.finalizers ?? []).indexOf(name)
     if (index < 0) return []
@@ -83,7 +83,7 @@ export class FinalizerOwners {
     }
   }
 
-  /** Workloads whose name has one of the words. */
+  /** Guesses the controller from workloads whose name contains a keyword. */
   async #guess(words: readonly string[]): Promise<Liveness> {
     this.#workloads ??= this.#readWorkloads()
     const workloads = await this.#workloads
@@ -118,7 +118,7 @@ const readinessOf = (target: Target): string =>
     ? 'state unknown'
     : `${readyOf(target)} of ${wantedOf(target)} ready`
 
-/** Parts of names that every project has. */
+/** Name segments too generic to identify a controller. */
 const common = new Set([
   'com',
   'dev',
@@ -132,7 +132,7 @@ const common = new Set([
   'controller',
 ])
 
-/** Words of a finalizer that may be in the name of its owner: `foo.example.com/x` has `example`, and `foo`. */
+/** Extracts keywords that may appear in the controller's name, such as `example` from `foo.example.com/x`. */
 export function wordsOf(finalizer: string): readonly string[] {
   return finalizer.split(/[./]/).filter(word => word.length >= 4 && !common.has(word.toLowerCase()))
 }

@@ -1,16 +1,15 @@
 import { ownValue } from '#shared/kube/index.ts'
 
-/** Who clears a finalizer, as far as its name tells. */
 export interface KnownFinalizer {
-  /** In words: `the garbage collector of kube-controller-manager`. */
+  /** The responsible controller, e.g. "the garbage collector in kube-controller-manager". */
   readonly owner: string
-  /** What it waits for, and what is left undone where it is removed by hand; sentences. */
+  /** A full sentence. So is `removalRisk`, which describes the effect of removing the finalizer manually. */
   readonly waitsFor: string
   readonly leftBehind: string
   readonly runsIn: Runner
 }
 
-/** What tells whether the owner runs: the server's answer, a lease, or a workload by its name. */
+/** How to check whether the controller is running: by the API server itself, a Lease, or a workload name. */
 export type Runner =
   | { readonly type: 'server' }
   | { readonly type: 'lease'; readonly name: string }
@@ -22,7 +21,7 @@ const workload = (name: string): Runner => ({ type: 'workload', name })
 
 const outside = 'External resources are not deleted and may continue to incur costs.'
 
-/** Source: the code of the release 1.36 for those of Kubernetes, the documentation of the projects for others. */
+/** Sources: the Kubernetes 1.36 code for built-in finalizers, and project documentation for the rest. */
 const known: Readonly<Record<string, KnownFinalizer>> = {
   foregroundDeletion: {
     owner: 'the garbage collector in kube-controller-manager',
@@ -164,10 +163,9 @@ const known: Readonly<Record<string, KnownFinalizer>> = {
   },
 }
 
-/** Attachers have the name of their driver in theirs. */
+/** The external attacher's finalizer includes the CSI driver name. */
 const attacher = /^external-attacher\/(.+)$/
 
-/** Null where nothing is known by its name. */
 export function knownFinalizer(name: string): KnownFinalizer | null {
   const [, driver] = attacher.exec(name) ?? []
   if (driver !== undefined)

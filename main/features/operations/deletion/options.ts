@@ -4,20 +4,24 @@ import type { Target } from '../targets.ts'
 
 export type Propagation = 'Background' | 'Foreground' | 'Orphan'
 
-/** How a deletion is asked for. */
 export interface DeletionWish {
-  /** Null: the server's choice for the kind. */
+  /** Null uses the API server's default for the kind. */
   readonly propagation: Propagation | null
-  /** Seconds; -1: each object's own. */
+  /** The grace period in seconds, or -1 for each object's default. */
   readonly grace: number
 }
 
 export type Preconditions = 'none' | 'uid' | 'version'
 
-/** Kinds whose pods stay where nothing is said. Source: kubernetes, pkg/registry/*, DefaultGarbageCollectionPolicy. */
+/**
+ * Kinds that orphan their Pods by default. Source: DefaultGarbageCollectionPolicy in kubernetes/pkg/registry.
+ */
 const orphaning: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 ReplicationController'])
 
-/** What the server makes of it. Source: apiserver, pkg/registry/generic/registry/store.go, deletionFinalizersForGarbageCollection. */
+/**
+ * Returns the policy that the API server will use. Source: deletionFinalizersForGarbageCollection in
+ * apiserver, pkg/registry/generic/registry/store.go.
+ */
 export function effectivePropagation({ ref, kind, object }: Target, wished: Propagation | null): Propagation {
   if (wished !== null) return wished
   const finalizers = object.metadata.finalizers ?? []
@@ -26,7 +30,7 @@ export function effectivePropagation({ ref, kind, object }: Target, wished: Prop
   return orphaning.has(`${apiVersionOf(ref.resource)} ${kind}`) ? 'Orphan' : 'Background'
 }
 
-/** Body of a deletion. */
+/** Builds the DeleteOptions request body. */
 export function deleteOptions(
   { propagation, grace }: DeletionWish,
   preconditions: Preconditions = 'none',

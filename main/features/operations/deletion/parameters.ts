@@ -4,7 +4,7 @@ import { listIfReadable } from '../listing.ts'
 import { concerning } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 
-/** Names the policies that can use a target as a parameter. The review then evaluates the effect. */
+/** Warns about admission policies that may use a target as a parameter. The review evaluates the effect. */
 export async function parameterUses(setup: Setup, targets: readonly Target[]): Promise<Consequence[]> {
   const list = (kind: string) => listIfReadable(setup, { group: 'admissionregistration.k8s.io', kind })
   const uses = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {

@@ -10,7 +10,7 @@ import { effectsOf, effectsOfDependents } from './effects.ts'
 import { FinalizerOwners, type HoldingFinalizer } from './finalizers.ts'
 import { type DeletionWish, effectivePropagation } from './options.ts'
 
-/** Everything that a deletion brings about: what goes with it, what holds it, and what no longer works. */
+/** Previews a deletion's dependents, blocking finalizers and side effects. */
 export async function previewDeletion(
   setup: Setup,
   targets: readonly Target[],
@@ -19,7 +19,8 @@ export async function previewDeletion(
   const owners = targets.filter(target => effectivePropagation(target, wish.propagation) !== 'Orphan')
   const orphaning = targets.filter(target => !owners.includes(target))
   const effects = await effectsOf(setup, targets)
-  // What the contents of a namespace own is in it too; what custom objects own is of other kinds.
+  // Dependents of a namespace's contents are already in that namespace, but custom resources can own other
+  // kinds.
   const contained = setup.info.kind === 'Namespace' ? [] : effects.taken
   const { going, staying, unreadable, unfinished } = await findDependents(setup, [...owners, ...contained])
   const orphans = await findDependents(setup, orphaning)
@@ -75,7 +76,7 @@ function orphanConsequences(
   return [consequence('warning', `${kindsIn(left)} will be orphaned.${why}`, left)]
 }
 
-/** `3 Pods and 1 ReplicaSet`, the most first. */
+/** Formats counts by kind, largest first: "3 Pods and 1 ReplicaSet". */
 export function kindsIn(objects: readonly { readonly kind: string }[]): string {
   const counts = new Map<string, number>()
   for (const { kind } of objects) counts.set(kind, (counts.get(kind) ?? 0) + 1)
@@ -86,7 +87,7 @@ export function kindsIn(objects: readonly { readonly kind: string }[]): string {
   return parts.length === 0 ? last : `${parts.join(', ')} and ${last}`
 }
 
-/** What a controller makes again. */
+/** Notes the targets that a controller may recreate. */
 function remade(targets: readonly Target[]): readonly Consequence[] {
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
   if (owned.length === 0) return []
@@ -96,10 +97,9 @@ function remade(targets: readonly Target[]): readonly Consequence[] {
   return [consequence('info', text, owned)]
 }
 
-/** Objects whose finalizers are looked at. */
 const mostHeld = 2000
 
-/** Finalizers that will hold what goes, with who clears them. */
+/** Describes the finalizers that will block the deletion, and their controllers. */
 async function held(
   setup: Setup,
   targets: readonly Target[],
@@ -114,7 +114,7 @@ async function held(
     const [first] = objects
     if (first === undefined) continue
     const finalizer = await owners.read(name, first)
-    // Every namespace has this one; it is a reason only where nobody is there to clear it.
+    // Every namespace has this finalizer, so report it only if its controller is down.
     if (name === 'kubernetes' && finalizer.isAlive !== false) continue
     consequences.push(holdText(finalizer, objects))
   }

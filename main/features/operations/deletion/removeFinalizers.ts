@@ -12,7 +12,7 @@ import { FinalizerOwners } from './finalizers.ts'
 
 const noUndo = 'Removing a finalizer cannot be undone.'
 
-/** Takes finalizers away that nobody clears, behind what is left undone. */
+/** Removes finalizers manually, with warnings about the cleanup that is skipped. */
 export async function planRemoveFinalizers(
   setup: Setup,
   targets: Targets,
@@ -45,7 +45,7 @@ function typedFor(targets: Targets): Plan['typed'] {
     : { text: String(refs.length), why }
 }
 
-/** Namespaces keep those of the namespace controller apart, behind a subresource of their own. */
+/** A Namespace also has `spec.finalizers`, which can only be changed through the `finalize` subresource. */
 function requestOf(target: Target, names: readonly string[]): PlannedRequest {
   const { ref, kind, object } = target
   const title = `remove ${names.join(', ')} from ${nameOf(kind, ref)}`

@@ -12,7 +12,7 @@ import { findDependents } from './dependents.ts'
 import { FinalizerOwners } from './finalizers.ts'
 import { kindsIn } from './preview.ts'
 
-/** Why an object that is being deleted is still there; null where it is not being deleted. */
+/** Explains why a terminating object still exists. Returns null if it is not terminating. */
 export async function explainStuck(setup: Setup, target: Target): Promise<StuckDeletion | null> {
   const { deletionTimestamp } = target.object.metadata
   if (deletionTimestamp === undefined) return null
@@ -54,7 +54,7 @@ async function blockers(setup: Setup, target: Target): Promise<readonly Conseque
   return [consequence('warning', `Deletion is blocked by ${kindsIn(blocking)}.`, blocking)]
 }
 
-/** What conditions of a namespace mean. Source: kubernetes, pkg/controller/namespace/deletion/status_condition_utils.go. */
+/** Source: kubernetes, pkg/controller/namespace/deletion/status_condition_utils.go. */
 const conditionWords: Readonly<Record<string, readonly [Consequence['severity'], string]>> = {
   NamespaceDeletionDiscoveryFailure: [
     'danger',
@@ -99,7 +99,7 @@ async function brokenServices(setup: Setup): Promise<readonly Target[]> {
   )
 }
 
-/** Objects that are still in a namespace, the first of each kind. */
+/** Lists a sample of each kind of object that remains in a namespace. */
 async function leftIn(setup: Setup, namespace: string): Promise<readonly Target[]> {
   const infos = setup.api.discovery
     .get()

@@ -12,24 +12,24 @@ import { counted } from '#shared/text/index.ts'
 import { listIfReadable } from '../listing.ts'
 import type { Setup, Target } from '../targets.ts'
 
-/** Budgets of some namespaces. */
+/** The PodDisruptionBudgets (PDBs) of a set of namespaces. */
 export interface Budgets {
   readonly all: readonly Target[]
-  /** Pods that do not run yet, where a budget lacks some. */
+  /** Pending Pods in namespaces where a PDB has too few healthy Pods. */
   readonly pending: readonly Target[]
-  /** Why they could not be read; the server will say what they hold. */
+  /** The error if the PDBs could not be listed. The API server still enforces them. */
   readonly unreadable: string | null
 }
 
-/** What budgets make of the eviction of a pod, as they stand now. */
+/** Whether the PDBs currently allow a Pod's eviction. */
 export type Judgement =
   | { readonly type: 'free'; readonly budget: Target | null }
-  /** Refused now, and no longer when something happens that may happen by itself. */
+  /** Blocked for now, but may clear without intervention. */
   | { readonly type: 'waits'; readonly text: string; readonly budgets: readonly Target[] }
-  /** Refused until somebody changes something. */
+  /** Blocked until the configuration changes. */
   | { readonly type: 'never'; readonly text: string; readonly budgets: readonly Target[] }
 
-/** Budgets that may hold the pods. */
+/** Loads the PDBs in the Pods' namespaces. */
 export async function budgetsOf(setup: Setup, pods: readonly Target[]): Promise<Budgets> {
   const namespaces = [...new Set(pods.map(({ ref }) => ref.namespace))]
   const lists = await mapAtOnce(namespaces, 8, namespace =>
@@ -54,7 +54,7 @@ export async function budgetsOf(setup: Setup, pods: readonly Target[]): Promise<
   }
 }
 
-/** Budgets that select a pod; in policy/v1 an empty selector selects all, and none selects nothing. */
+/** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
 function budgetsFor(pod: Target, all: readonly Target[]): readonly Target[] {
   return all.filter(({ ref, object }) => {
     const selector = at(object, 'spec', 'selector')
@@ -100,7 +100,6 @@ function numbersOf({ object }: Target) {
   }
 }
 
-/** Disruptions that a budget allows now. */
 export function allowedBy(budget: Target): number {
   return numbersOf(budget).allowed
 }
@@ -137,7 +136,7 @@ function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Targ
   return { type: 'waits', text, budgets }
 }
 
-/** What keeps the pods that a budget waits for. No reason to give up: an autoscaler answers such pods with a node. */
+/** Explains why the PDB's Pods are pending. This is not permanent, because an autoscaler may add a node. */
 function whyLacking(budget: Target, pending: readonly Target[]): string {
   const awaited = pending.filter(pod => budgetsFor(pod, [budget]).length > 0)
   const unplaced = awaited.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')
@@ -157,7 +156,7 @@ function whyLacking(budget: Target, pending: readonly Target[]): string {
   return ` Pod ${first.ref.name} has not started${reason === undefined ? '' : ` (${reason})`}.`
 }
 
-/** `minAvailable: 2`. */
+/** Formats the PDB's rule, e.g. `minAvailable: 2`. */
 export function ruleOf({ object }: Target): string {
   const most = at(object, 'spec', 'maxUnavailable')
   return most === undefined || most === null

@@ -15,23 +15,26 @@ import { Verdicts } from './verdicts.ts'
 
 interface DrainSteps {
   readonly nodes: readonly Target[]
-  /** Pods that a drain of the node would have to move now. @throws AppError */
+  /**
+   * Lists the Pods that draining the node would currently have to evict.
+   * @throws AppError
+   */
   readonly leavingNow: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
-  /** The first steps cordon; each of the others evicts the pod of its place. */
+  /** The number of leading cordon steps. The remaining steps evict `pods`, in order. */
   readonly cordons: number
   readonly pods: readonly Target[]
-  /** Seconds; -1: each pod's own. */
+  /** In seconds, or -1 for each Pod's default. */
   readonly grace: number
-  /** Seconds; 0: no limit. */
+  /** In seconds, or 0 for no limit. */
   readonly timeout: number
 }
 
-/** Evictions that are sent at once; those that wait for a budget take none of these places. */
+/** Evictions that are waiting for a PDB do not count toward this limit. */
 const sentAtOnce = 5
-/** Milliseconds until budgets are looked at again. kubectl asks the server again after 5 s. */
+/** Backoff for rechecking PDBs, in milliseconds. kubectl retries every 5 s. */
 const heldDelays = { initial: 1000, factor: 1.5, maximum: 10_000, jitter: 0.3 }
 
-/** Milliseconds beyond its grace after which it is asked why a pod is still there. */
+/** How long to wait after the grace period before diagnosing a Pod as stuck. */
 const slackMillis = 3000
 
 type Answer =
@@ -39,11 +42,14 @@ type Answer =
   | { readonly type: 'waits' | 'never'; readonly text: string }
   | { readonly type: 'refused'; readonly error: AppErrorBody }
 
-/** Cordons, then evicts. What is done stays done, whatever ends it; resumed, it goes on with what is left. */
+/**
+ * Cordons the nodes, then evicts their Pods. Completed steps are never rolled back, and a resumed run
+ * continues with the rest.
+ */
 export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
   return async (run, steps, signal, indices) => {
     const ended = AbortSignal.any([signal, setup.closing])
-    // Every pod waits for it.
+    // Every Pod adds a listener to this signal.
     setMaxListeners(0, ended)
     const hindrances = new Map<string, AppErrorBody | null>()
     for (const node of drain.nodes) {
@@ -69,8 +75,8 @@ export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
 }
 
 /**
- * Sends the step that cordons a node, if there is one left; it tells of pods that came since the plan was made.
- * @returns why no pod of the node may be evicted; null where they may
+ * Sends the node's cordon step, if pending, and reports Pods scheduled since planning.
+ * @returns an error that blocks all evictions from the node, or null
  */
 async function closeNode(
   setup: Setup,
@@ -130,12 +136,12 @@ class Draining {
     try {
       if (await this.#ask(index, pod)) await this.#awaitEnd(index, pod)
     } catch (error) {
-      // The step says what it met; the others go on.
+      // The step already records the error. Let the other evictions continue.
       if (!isAppError(error) && !isCancelled(error)) throw error
     }
   }
 
-  /** Asks until the server evicts it. False where it is not to be waited for. */
+  /** Retries until the eviction is accepted. Returns false if there is no termination to wait for. */
   async #ask(index: number, pod: Target): Promise<boolean> {
     const delays = backoffDelays(heldDelays, Math.random)
     for (;;) {
@@ -159,7 +165,7 @@ class Draining {
     }
   }
 
-  /** What came of it to ask once: by the budgets, or by the server. */
+  /** Checks the PDBs and makes one eviction attempt. */
   async #answer(index: number, pod: Target): Promise<Answer> {
     try {
       const judgement = await this.#verdicts.ask(pod, () => this.#send(index))
@@ -181,14 +187,14 @@ class Draining {
     }
   }
 
-  /** A pod that is gone, or was made anew under its name, needs no eviction; all else is a failure, said already. */
+  /** A deleted or replaced Pod counts as done. Other errors are already recorded on the step. */
   #settle(index: number, pod: Target, { kind }: AppErrorBody): false {
     const isGone = kind === 'gone' || (kind === 'conflict' && this.#watch.isGone(pod))
     if (isGone) this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
-  /** Waits for the pod to go, by its identity: another of its name is another pod. */
+  /** Waits for the Pod with this UID to be deleted. */
   async #awaitEnd(index: number, pod: Target): Promise<void> {
     const grace = this.#drain.grace < 0 ? graceOf(this.#watch.latest(pod)) : this.#drain.grace
     this.#run.set(index, {
@@ -216,7 +222,7 @@ class Draining {
     ].join('')
   }
 
-  /** False when the time is over. */
+  /** Returns false if the drain's deadline has passed. */
   async #pause(milliseconds: number, pod: Target): Promise<boolean> {
     const until = this.#setup.clock.elapsed() + milliseconds
     if (this.#deadline <= this.#setup.clock.elapsed()) return false
@@ -235,7 +241,7 @@ class Draining {
   }
 }
 
-/** As the eviction has it, once that was seen. */
+/** Prefers the grace period set by the eviction, once it is visible on the Pod. */
 function graceOf({ object }: Target): number {
   const asked = numberAt(object, 'metadata', 'deletionGracePeriodSeconds')
   return asked ?? numberAt(object, 'spec', 'terminationGracePeriodSeconds') ?? 30

@@ -14,7 +14,7 @@ it('no more have a place than there are, and each is given on', async () => {
       await Promise.resolve()
       inside--
       leave()
-      // Given back once, however often it is called.
+      // Releasing twice has no effect.
       leave()
     }),
   )

@@ -1,6 +1,6 @@
 import { orAborted } from '#main/cluster/session/index.ts'
 
-/** So many may do something at once; the others wait their turn. */
+/** A first-in, first-out counting semaphore. */
 export class Places {
   #free: number
   readonly #waiting: (() => void)[] = []
@@ -9,7 +9,10 @@ export class Places {
     this.#free = count
   }
 
-  /** Resolves with what gives the place back. @throws AbortError when aborted before */
+  /**
+   * Resolves with a function that releases the permit.
+   * @throws AbortError if aborted while waiting
+   */
   async take(signal: AbortSignal): Promise<() => void> {
     signal.throwIfAborted()
     if (this.#free > 0) this.#free--

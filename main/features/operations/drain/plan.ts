@@ -17,14 +17,13 @@ import { isOfNode, nodeOf, type StayReason, whyStays } from './sorting.ts'
 
 type Drain = Extract<Operation, { readonly type: 'drain' }>
 
-/** A pod of a node, and what becomes of it. */
 interface Sorted {
   readonly pod: Target
   readonly stays: StayReason | null
   readonly judgement: Judgement
 }
 
-/** Nodes without their pods: cordoned, then emptied by evictions that budgets may hold. */
+/** Plans a drain: cordons the nodes, then evicts their Pods subject to PDBs. */
 export async function planDrain(setup: Setup, targets: Targets, drain: Drain): Promise<PlannedOperation> {
   requireOperation(setup, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
@@ -45,14 +44,14 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   const going = judged.filter(({ stays, judgement }) => stays === null && judgement.type !== 'never')
   const cordons = targets.found.filter(node => !isCordoned(node))
   if (going.length + cordons.length === 0) throw nothingToDo(judged)
-  // What ought to go and cannot is a step too, so that no run is done while it is there.
+  // Pods that cannot be evicted also get a step, so that the run does not succeed while they remain.
   const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
   const requests: readonly PlannedRequest[] = [
     ...cordons.map(node => cordonRequest(node, true)),
     ...leaving.map(one => ({
       ...evictionOf(one.pod, drain.grace),
       after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(one.pod) ? [index] : [])),
-      // The server may refuse it now; that it waits is said.
+      // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
         one.judgement.type === 'waits' || budgets.unreadable !== null
           ? ('none' as const)
@@ -167,7 +166,7 @@ function stayTexts(judged: readonly Sorted[]): readonly Consequence[] {
   })
 }
 
-/** What budgets hold, once for each of them. */
+/** Describes the Pods blocked by PDBs, grouped by reason. */
 function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readonly Consequence[] {
   const moving = judged.filter(({ stays }) => stays === null)
   const byText = new Map<string, { readonly judgement: Judgement; readonly pods: Target[] }>()
@@ -195,7 +194,7 @@ function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readon
   ]
 }
 
-/** Budgets that let some go at a time only. */
+/** Describes PDBs that allow only some of their Pods to be evicted at a time. */
 function paced(moving: readonly Sorted[]): readonly Consequence[] {
   const pods = new Map<Target, Target[]>()
   for (const { pod, judgement } of moving)

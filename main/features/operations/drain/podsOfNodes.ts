@@ -9,15 +9,15 @@ interface Followed {
   readonly unsubscribe: Unsubscribe
 }
 
-/** Milliseconds between two reads of a pod, where its node's pods cannot be watched. */
+/** Used when a node's Pods cannot be watched. */
 const readAgain = 3000
 
-/** The pods of the nodes that are drained, followed by one watch a node; one by one where that is denied. */
+/** Tracks the Pods on draining nodes with one watch per node. Polls each Pod if watching is forbidden. */
 export class PodsOfNodes {
   readonly #setup: Setup
   readonly #watches = new Map<string, Followed>()
   readonly #listeners = new Set<() => void>()
-  /** Identities of pods that were read, and not there. */
+  /** UIDs of Pods that polling found to be deleted. */
   readonly #readGone = new Set<string>()
 
   constructor(setup: Setup, pods: readonly Target[]) {
@@ -34,7 +34,7 @@ export class PodsOfNodes {
     }
   }
 
-  /** Whether it is known that this very pod is not there any more. */
+  /** Whether the Pod with this UID is known to be deleted. */
   isGone(pod: Target): boolean {
     const { uid = '' } = pod.object.metadata
     if (this.#readGone.has(uid)) return true
@@ -42,14 +42,14 @@ export class PodsOfNodes {
     return watch?.isSynced === true && this.#present(pod)?.metadata.uid !== uid
   }
 
-  /** The pod as it was seen last. */
+  /** Returns the last observed state of the Pod. */
   latest(pod: Target): Target {
     const object = this.#present(pod)
     const isSame = object !== undefined && object.metadata.uid === pod.object.metadata.uid
     return isSame ? { ...pod, object } : pod
   }
 
-  /** Waits until it is gone (true), or a time of the clock or the end has come. */
+  /** Returns true once the Pod is deleted, or false at the deadline or on abort. */
   async gone(pod: Target, until: number): Promise<boolean> {
     const { clock, signal } = this.#setup
     const { promise, resolve } = Promise.withResolvers<void>()
@@ -92,7 +92,7 @@ export class PodsOfNodes {
       const found = await this.#setup.api.get(pod.ref, this.#setup.signal)
       if (found.metadata.uid !== uid) this.#readGone.add(uid)
     } catch (error) {
-      // Anything else says nothing of the pod.
+      // Other errors do not prove that the Pod was deleted.
       if (isAppError(error) && error.body.kind === 'gone') this.#readGone.add(uid)
     }
   }

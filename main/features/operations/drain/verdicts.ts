@@ -3,7 +3,7 @@ import type { Setup, Target } from '../targets.ts'
 import { type Budgets, budgetsOf, type Judgement, judge } from './budgets.ts'
 import { Places } from './places.ts'
 
-/** Milliseconds for which budgets that were read are good, unless an eviction went out since. */
+/** How long PDBs are cached. An eviction invalidates the cache earlier. */
 const freshMillis = 500
 
 interface Read {
@@ -12,8 +12,8 @@ interface Read {
 }
 
 /**
- * What budgets allow, read again before each eviction that one of them guards, so that the server is not asked for
- * what it would refuse. Of one namespace one such eviction goes out at a time.
+ * Rechecks PDBs before each eviction, to avoid sending requests that would be rejected. Evictions covered by
+ * a PDB run one at a time per namespace.
  */
 export class Verdicts {
   readonly #setup: Setup
@@ -24,7 +24,7 @@ export class Verdicts {
     this.#setup = setup
   }
 
-  /** Asks the server when the budgets allow it; what they hold is told instead. @throws what `evict` throws */
+  /** Calls `evict` if the PDBs allow it, and returns the verdict. Errors from `evict` propagate. */
   async ask(pod: Target, evict: () => Promise<void>): Promise<Judgement> {
     const first = await this.#judge(pod)
     if (first.type === 'free' && first.budget === null) {
@@ -48,7 +48,7 @@ export class Verdicts {
       return judge(pod, await this.#budgets(pod))
     } catch (error) {
       if (!isAppError(error) || this.#setup.signal.aborted) throw error
-      // The server will say what it has against it.
+      // Attempt the eviction anyway. The API server enforces the PDBs.
       return { type: 'free', budget: null }
     }
   }

@@ -12,7 +12,7 @@ import {
 import { byId, type Fact, linkedObject, podKind } from './facts.ts'
 import { workloadOf } from './podCauses.ts'
 
-/** A root cause with the failures that it explains, the worst first. */
+/** A root cause and the failures it explains, most severe first. */
 export interface Outage {
   readonly cause: Cause
   readonly effect: Effect
@@ -31,12 +31,12 @@ interface Path {
 export const effectOrder: readonly Effect[] = ['blocked', 'bypassed', 'failing', 'stuck']
 
 export class RootCauses {
-  /** By the ID of the root cause. */
+  /** Keyed by root cause ID. */
   readonly outages = new Map<string, Outage>()
   readonly #context: RuleContext
   readonly #blockers: ReadonlyMap<string | undefined, Failure>
   readonly #paths = new Map<Failure, Path | null>()
-  /** Causes that are faults only because the API server depends on them, by object ID. */
+  /** Causes that count as problems only because the API server depends on them, keyed by object ID. */
   readonly #roots = new Map<string, Cause>()
   readonly #byObject = new Map<string, Failure>()
 
@@ -66,12 +66,12 @@ export class RootCauses {
     )
   }
 
-  /** The worst failure of an object. */
+  /** Returns the object's most severe failure. */
   failureOf(id: string): Failure | undefined {
     return this.#byObject.get(id)
   }
 
-  /** The problem that an object is part of, given the cause that its own symptoms lead to. */
+  /** Returns the object's root cause. `explanation` is derived from the object's own symptoms. */
   causeOf(id: string, found: Explanation | null): Cause | null {
     const failure = this.failureOf(id) ?? this.#blockerOf(found)
     const root = (failure && this.#follow(failure)?.root) ?? found?.cause ?? this.#roots.get(id)
@@ -82,7 +82,7 @@ export class RootCauses {
     return found?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
   }
 
-  /** Null while the same failure is being followed, as when a webhook blocks its own Pods. */
+  /** Returns null on a cycle, such as a webhook that blocks its own Pods. */
   #follow(failure: Failure): Path | null {
     const known = this.#paths.get(failure)
     if (known !== undefined) return known
@@ -121,7 +121,7 @@ export class RootCauses {
   }
 }
 
-/** Why a Service has no ready endpoints. */
+/** Explains why a Service has no ready endpoints. */
 function serviceCause(service: Fact, context: RuleContext): Explanation | null {
   const { reader, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)

@@ -21,7 +21,7 @@ import type { ClusterReader } from './reader.ts'
 
 const nameLabel = 'app.kubernetes.io/name'
 const namespaceKind = kindFor(kinds.namespace)
-/** The default name label of the controllers whose own Pods carry the traffic. */
+/** Default name labels of ingress controllers that proxy traffic through their own Pods. */
 const ingressControllers: ReadonlyMap<string, string> = new Map([
   ['k8s.io/ingress-nginx', 'ingress-nginx'],
   ['traefik.io/ingress-controller', 'traefik'],
@@ -71,7 +71,7 @@ export class RouteCauses {
     return found === null || this.#mayHavePluginPolicies(names) ? null : found
   }
 
-  /** A policy of Cilium or Calico can allow what a NetworkPolicy does not. */
+  /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
   #mayHavePluginPolicies(namespaces: readonly string[]): boolean {
     const { resources, failures } = this.#reader.api.discovery.get()
     const failed = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
@@ -81,7 +81,9 @@ export class RouteCauses {
     )
   }
 
-  /** The objects that are in these namespaces or cluster-scoped. Null unless all of them are known. */
+  /**
+   * Lists cluster-scoped objects and objects in these namespaces. Returns null if any list is unavailable.
+   */
   #list(wanted: readonly Kind[], namespaces: readonly string[]): readonly Fact[] | null {
     const { api, graph, loader } = this.#reader
     const lists = wanted.flatMap(kind => {
@@ -116,7 +118,7 @@ export class RouteCauses {
     return pods.some(({ length }) => length === 0) ? [] : pods.flat()
   }
 
-  /** An empty namespace means all. */
+  /** An empty namespace means all namespaces. */
   #labeled(namespace: string, labels: Labels): readonly Fact[] {
     const { graph, loader } = this.#reader
     const selector = Object.entries(labels).map(([key, value]) => ({
@@ -133,7 +135,7 @@ export class RouteCauses {
   }
 }
 
-/** One Pod for each set of equal replicas. */
+/** Keeps one Pod from each set of identical replicas. */
 function distinctPods(facts: readonly Fact[]): readonly Fact[] {
   const pods = facts.filter(({ kind }) => kind === podKind).sort(byId)
   const keyOf = (pod?: Fact): unknown => [pod?.namespace, pod?.labels, pod?.networkSpec]
@@ -151,7 +153,7 @@ function evaluate(
   proxies: readonly Fact[],
 ): Explanation | null {
   const idOf = (fact: Fact): string => refId(refOf(objectOf(fact)))
-  // Address translation can give a Pod the address of its node, and a second address can be any IPv6 one.
+  // NAT can replace a Pod's IP with its node's IP, and a dual-stack Pod can have any IPv6 address.
   const workloads = [...proxies, ...pods].map(fact => {
     const workload = workloadFacts(objectOf(fact))
     const addresses = at(fact.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress

@@ -8,7 +8,7 @@ import { listAt, numberAt, type ResourceInfo, resourceKey, textAt } from '#share
 /** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
 export type ScanPurpose = 'instances' | 'owners'
 
-/** What a list showed. */
+/** The result of listing one kind. */
 export interface Sample {
   readonly count: number
   readonly ownerUids: ReadonlySet<string>
@@ -18,7 +18,7 @@ export interface Sample {
 const concurrency = 4
 const pageSizes: Readonly<Record<ScanPurpose, number>> = { instances: 1, owners: 500 }
 const rescanAfterMs = 60_000
-/** Records of other objects. They are numerous, and not part of any application. */
+/** Kinds that only report on other objects. They are numerous and belong to no application. */
 const records =
   /^(Event|Endpoints|ComponentStatus|CiliumEndpoint|CiliumIdentity|PodMetrics|NodeMetrics|.*Report)$/
 

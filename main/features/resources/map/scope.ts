@@ -1,4 +1,4 @@
-/** Which kinds the map of a namespace and the problem list load. */
+/** The kinds loaded for the namespace map and the problem list. */
 import { isBuiltInGroup, kinds, kindsIn, podSelectorKinds, workloadKinds } from '#shared/kinds/index.ts'
 import { type Fact, type Kind, kindFor, podKind } from './facts.ts'
 import type { ClusterReader } from './reader.ts'
@@ -46,7 +46,7 @@ export function requireScope(reader: ClusterReader, wanted: readonly Kind[], nam
 
 const memberKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
 
-/** Whether an object belongs on the map of a namespace. Others are drawn only where something references them. */
+/** Whether an object belongs on a namespace's map. Other objects are drawn only when referenced. */
 export function isOnMap(fact: Fact, namespace: string): boolean {
   const { kind, name, labels } = fact
   if (namespace !== '' && fact.namespace !== namespace) return false

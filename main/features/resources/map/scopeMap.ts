@@ -29,7 +29,7 @@ export const maxNodes = 300
 const foldRatio = 4
 const maxGroups = 200
 const maxAutoExpanded = 3
-/** A namespace with this few groups shows all of them expanded. */
+/** Namespaces with at most this many groups start fully expanded. */
 const maxFewGroups = 4
 
 export function cycleNotice({ kind, name }: Fact): string {
@@ -39,7 +39,7 @@ export function cycleNotice({ kind, name }: Fact): string {
 export class ScopeMap {
   readonly #namespace: string
   #groupings: Readonly<Record<MapOptions['groupBy'], Grouping>> | undefined
-  /** The order and the expanded groups are chosen once for each query, so that updates move nothing. */
+  /** Order and expansion are fixed per query, so that updates do not shift the layout. */
   #layout = { query: '', ranks: new Map<string, number>(), expanded: new Set<string>() }
 
   constructor(namespace: string) {
@@ -154,7 +154,9 @@ export class ScopeMap {
   }
 }
 
-/** All groups, or the one that a link names. A component is shown without the rest of its namespace. */
+/**
+ * Returns all groups, or only the group with this ID. A component is shown without the rest of its namespace.
+ */
 function linkedGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
   if (id === '') return sorted
   for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
@@ -165,7 +167,7 @@ function linkedGroups({ sorted }: Grouping, id: string): Iterable<readonly [Grou
   return []
 }
 
-/** The worst problem of each group. Also adds the objects above a problem to `prominent`. */
+/** Finds the worst problem in each group. Adds unhealthy objects and their owners to `prominent`. */
 async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
@@ -252,7 +254,7 @@ function groupOf(
   }
 }
 
-/** The state of a group without problems. Null if none of its objects has a health. */
+/** Returns the state of a group without problems, or null if none of its objects reports health. */
 function quietState(parts: readonly Group[]): HealthState | null {
   let state: HealthState | null = null
   for (const { members } of parts)

@@ -29,7 +29,7 @@ export function stacksOf(
   isProminent: (fact: Fact) => boolean,
 ): readonly Bucket[] {
   const buckets = new Map<string, Fact[]>()
-  // Neighbors are usually alike, which saves building a key for each of thousands of replicas.
+  // Adjacent objects are usually similar, so reusing the last bucket avoids building a key per replica.
   let last: { readonly fact: Fact; readonly prominent: boolean; readonly members: Fact[] } | undefined
   for (const fact of facts) {
     const prominent = isProminent(fact)

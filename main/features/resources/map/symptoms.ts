@@ -19,7 +19,7 @@ export interface Symptom {
     | 'event'
   /** The container, image, finalizers or reason that the type refers to. */
   readonly subject: string
-  /** What Kubernetes reported. */
+  /** The message from Kubernetes. */
   readonly message: string
   readonly since: number
   /** For an event, `since` is its latest occurrence, and this is its first. */
@@ -34,7 +34,7 @@ export interface Symptom {
 const maxMessageLength = 1000
 const imageReasons =
   /^(ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable)$/
-/** The Warning events that explain a failure which the status does not. */
+/** Reasons of Warning events that explain failures not visible in the status. */
 const eventReasons =
   /^(FailedCreate|FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|ProvisioningFailed|SyncLoadBalancerFailed)$/
 

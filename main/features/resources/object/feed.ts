@@ -9,10 +9,10 @@ import { SeenRevisions } from './revisions.ts'
 import { isSecret, maskSecret } from './secrets.ts'
 import { singleObjectStore } from './singleStore.ts'
 
-/** Between two reads of a kind that cannot be watched. */
+/** Used when the object cannot be watched. */
 const pollMilliseconds = 10_000
 const pollsPerWatchAttempt = 6
-/** Between two looks whether the context is open by now. */
+/** How often to check whether the context has opened. */
 const openMilliseconds = 500
 const retry = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 
@@ -21,13 +21,13 @@ export interface FeedSources {
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   readonly random: () => number
-  /** Told of what no `AppError` explains. */
+  /** Called with any error that is not an `AppError`. */
   readonly onBug: (error: unknown) => void
 }
 
 /**
- * One object kept current: read, then watched by name, with the versions seen on the way. Runs
- * between `start` and `stop`; what it remembers outlives both.
+ * Keeps one object up to date with a GET followed by a watch, and records each version. Active only while it
+ * has subscribers, but keeps its history in between.
  */
 export class ObjectFeed {
   readonly #sources: FeedSources
@@ -45,7 +45,6 @@ export class ObjectFeed {
   /** True while a working watch keeps the object current. */
   isWatched = false
   #isPolling = false
-  /** Failures in a row. */
   #failures = 0
 
   constructor(context: ContextId, ref: ObjectRef, sources: FeedSources) {
@@ -58,12 +57,12 @@ export class ObjectFeed {
     return this.#listeners.size
   }
 
-  /** Length of all versions held, in UTF-16 units of JSON. */
+  /** The size of all recorded versions, as JSON string length. */
   get bytes(): number {
     return this.#seen.bytes
   }
 
-  /** Tells of changes; the first listener starts the feed, the last one's end stops it. */
+  /** The feed starts with the first listener and stops when the last one unsubscribes. */
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener)
     if (this.#run === null) this.#start()
@@ -73,7 +72,7 @@ export class ObjectFeed {
     }
   }
 
-  /** The object in clear, for those who stay in main. */
+  /** Returns the object without masking. For use in the main process only. */
   followed(): {
     readonly object: KubeObject | null
     readonly phase: ObjectPhase['phase']
@@ -94,7 +93,7 @@ export class ObjectFeed {
     }
   }
 
-  /** A remembered version, masked as everything that leaves main. */
+  /** Returns a recorded revision, with Secret data masked. */
   revision(id: string): KubeObject | null {
     const object = this.#seen.find(id) ?? this.#kept.find(kept => kept.revision.id === id)?.object ?? null
     return object === null ? null : this.#mask(object)
@@ -137,7 +136,7 @@ export class ObjectFeed {
     }
   }
 
-  /** The client of the context, waiting while it is not open. Null when aborted meanwhile. */
+  /** Waits for the context to open and returns its client, or null if aborted. */
   async #openContext(signal: AbortSignal): Promise<ApiClient | null> {
     while (!signal.aborted) {
       try {
@@ -151,7 +150,7 @@ export class ObjectFeed {
     return null
   }
 
-  /** One read and what follows it, until it must be read again. */
+  /** Reads the object, then watches it. Polls for a while if the watch fails. */
   async #readAndWatch(api: ApiClient, signal: AbortSignal): Promise<void> {
     const info = api.find(this.#ref.resource)
     if (info !== null && !info.verbs.includes('get') && !info.verbs.includes('list')) throw createOnly(info)
@@ -178,8 +177,8 @@ export class ObjectFeed {
   }
 
   /**
-   * A request on a connection that died unnoticed would wait for long. While what is shown is
-   * stale it gets a few seconds, more each time: the object may be large and the line slow.
+   * While the data is stale, the connection may be dead, so requests get a short timeout. It doubles after
+   * each failure to allow for large objects and slow networks.
    */
   async #patiently<T>(signal: AbortSignal, ask: (limited: AbortSignal) => Promise<T>): Promise<T> {
     if (this.#status.phase !== 'stale') return await ask(signal)
@@ -199,7 +198,7 @@ export class ObjectFeed {
     }
   }
 
-  /** Follows the object with a reflector. Returns when the signal aborts or the reflector cannot read it. */
+  /** Watches the object until the signal aborts or the watch fails permanently. */
   async #watch(api: ApiClient, signal: AbortSignal): Promise<void> {
     const { resource, namespace, name } = this.#ref
     const watch = this.#sources.watches.share(
@@ -261,7 +260,7 @@ export class ObjectFeed {
     this.#tell()
   }
 
-  /** Kept revisions change only when the template does, which the generation tells. */
+  /** Rollout history changes only with the template, so it is reloaded only when the generation changes. */
   #readKept(object: KubeObject, api: ApiClient): void {
     const signal = this.#run?.signal
     const version = `${object.metadata.uid}/${object.metadata.generation}/${observedOf(object)}`
@@ -290,7 +289,7 @@ export class ObjectFeed {
   }
 }
 
-/** A Deployment's new ReplicaSet is there once the controller has seen the generation. */
+/** A Deployment's new ReplicaSet exists only after the controller has observed the generation. */
 function observedOf(object: KubeObject): string {
   const status = object.status as { readonly observedGeneration?: unknown } | undefined
   return String(status?.observedGeneration ?? '')

@@ -12,22 +12,22 @@ export interface ObjectsSources {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
-  /** In [0, 1), for the jitter of retries. */
+  /** Returns a number in [0, 1). Used for retry jitter. */
   readonly random?: () => number
-  /** Told of what no `AppError` explains. */
+  /** Called with any error that is not an `AppError`. */
   readonly onBug: (error: unknown) => void
 }
 
-/** The `objects` domain. `close` forgets all that is remembered. */
+/** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
 export function createObjects(sources: ObjectsSources): {
   readonly handlers: HandlersOf<'objects'>
-  /** Follows an object in clear, for those who stay in main; what the page shows of it is shared. */
+  /** Watches an unmasked object, sharing the renderer's watch. For use in the main process only. */
   follow(
     context: ContextId,
     ref: ObjectRef,
     listener: () => void,
   ): { state(): ReturnType<ObjectFeed['followed']>; close(): void }
-  /** The object in clear where it is being watched and current; else null, and nothing is asked. */
+  /** Returns the unmasked object if it has a live watch, otherwise null. Makes no request. */
   watched(context: ContextId, ref: ObjectRef): KubeObject | null
   close(): void
 } {

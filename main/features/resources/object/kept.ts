@@ -5,7 +5,7 @@ import { at, isMapping, type KubeObject, printLabelSelector, textAt } from '#sha
 
 export interface KeptRevision {
   readonly revision: Revision
-  /** The owner's identity with nothing but `spec.template`. */
+  /** A copy of the workload with only its identity and `spec.template`. */
   readonly object: KubeObject
 }
 
@@ -16,14 +16,13 @@ const keepers: ReadonlyMap<string, 'ReplicaSet' | 'ControllerRevision'> = new Ma
   ['DaemonSet', 'ControllerRevision'],
 ])
 
-/** True for the kinds whose revisions the cluster keeps. */
 export function hasKeptRevisions(object: KubeObject): boolean {
   return String(object.apiVersion).startsWith('apps/') && keepers.has(object.kind)
 }
 
 /**
- * The revisions a workload may be rolled back to, newest first: ReplicaSets of a Deployment,
- * ControllerRevisions of a StatefulSet or DaemonSet.
+ * Lists the revisions that a workload can roll back to, newest first: ReplicaSets for a Deployment, and
+ * ControllerRevisions for a StatefulSet or DaemonSet.
  * @throws AppError
  */
 export async function readKeptRevisions(
@@ -69,7 +68,7 @@ function keptOf(owner: KubeObject, kind: string, item: KubeObject, number: numbe
   }
 }
 
-/** The label that tells ReplicaSets apart is no part of what was written. */
+/** Omits the `pod-template-hash` label, which the controller adds. */
 function templateOnly(owner: KubeObject, template: unknown): KubeObject {
   return {
     apiVersion: owner.apiVersion,

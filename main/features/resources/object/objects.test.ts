@@ -15,7 +15,7 @@ afterEach(() => {
   for (const done of cleanUp.splice(0).reverse()) done()
 })
 
-/** An API server of one object, over real HTTP on loopback. */
+/** A minimal API server on a loopback port. */
 class Stage {
   readonly requests: string[] = []
   readonly watchers = new Set<ServerResponse>()

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Revision } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
-/** Bounds of what is remembered of one object. */
+/** History limits for each object. */
 const maximumCount = 200
 const maximumBytes = 16 * 1024 * 1024
 
@@ -13,7 +13,7 @@ interface SeenRevision {
   readonly bytes: number
 }
 
-/** Versions of one object that were seen, oldest dropped first when they become too many or too large. */
+/** The observed versions of one object. Evicts the oldest when over the count or size limit. */
 export class SeenRevisions {
   #seen: SeenRevision[] = []
   #bytes = 0
@@ -21,7 +21,7 @@ export class SeenRevisions {
   /** Digests of the latest generations. */
   #generations: readonly string[] = []
 
-  /** Adds a version unless it is the newest one already. Returns whether it was new. */
+  /** Records a version. Returns false if it is the same as the latest one. */
   add(object: KubeObject, at: number): boolean {
     const last = this.#seen.at(-1)?.object
     if (last !== undefined && isSameVersion(last, object)) return false
@@ -54,12 +54,15 @@ export class SeenRevisions {
     return this.#seen.find(seen => seen.revision.id === id)?.object ?? null
   }
 
-  /** Length of everything held, in UTF-16 units of JSON. */
+  /** The size of all versions, as JSON string length. */
   get bytes(): number {
     return this.#bytes
   }
 
-  /** How many of the generations before were like this one; 0 where it is no new one. Once is an undo. */
+  /**
+   * Returns how many recent generations had the same content, or 0 if the generation is unchanged. A single
+   * repeat is just an undo.
+   */
   #noteGeneration(
     { metadata, status: _status, ...content }: KubeObject,
     last: KubeObject | undefined,
@@ -67,7 +70,7 @@ export class SeenRevisions {
     if (metadata.generation === last?.metadata.generation) return 0
     const digest = hash('sha256', JSON.stringify([metadata.uid, content]))
     const before = this.#generations
-    // A Deployment counts its annotations too.
+    // A Deployment's generation also increases when its annotations change.
     if (digest === before.at(-1)) return 0
     this.#generations = [...before.slice(-5), digest]
     return before.filter(each => each === digest).length
@@ -83,7 +86,7 @@ export class SeenRevisions {
 function isSameVersion(last: KubeObject, object: KubeObject): boolean {
   const { uid, resourceVersion } = object.metadata
   if (uid !== last.metadata.uid) return false
-  // Aggregated servers may send no version (metrics): then only the content tells.
+  // Aggregated APIs such as metrics may omit resourceVersion, so compare the content.
   if (resourceVersion === undefined || resourceVersion === '') return isDeepStrictEqual(last, object)
   return resourceVersion === last.metadata.resourceVersion
 }
@@ -95,7 +98,7 @@ function labelOf(object: KubeObject, last: KubeObject | undefined): string {
   return isNew ? `${label}, recreated` : label
 }
 
-/** Kinds with a generation count every change of their specification; the rest of metadata is small. */
+/** The generation increases on every spec change, so only the metadata needs comparing. */
 function isStatusOnly(last: KubeObject, object: KubeObject): boolean {
   const { generation, uid } = object.metadata
   if (generation === undefined || generation !== last.metadata.generation || uid !== last.metadata.uid)
@@ -111,7 +114,7 @@ function metadataText({ metadata }: KubeObject): string {
 
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
-/** Managers whose entry is new or changed. */
+/** Returns the field managers whose managedFields entry is new or changed. */
 function managersSince(last: KubeObject, object: KubeObject): readonly string[] {
   const known = new Set(entriesOf(last).map(entry => JSON.stringify(entry)))
   const names = entriesOf(object)

@@ -4,8 +4,8 @@ import { isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.t
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
- * Key of the fingerprints, new in every process: two values of one run can be told apart, and
- * nothing can be learned of a value from its fingerprint outside of it.
+ * Random for each process, so that fingerprints can be compared within a session but reveal nothing about the
+ * values.
  */
 const fingerprintKey = randomBytes(32)
 
@@ -14,9 +14,8 @@ export function isSecret(ref: ObjectRef): boolean {
 }
 
 /**
- * A Secret as it may leave main: each value replaced by its size and a fingerprint, so that a
- * changed value still shows as changed. The last-applied annotation repeats the values, and is
- * replaced as a whole.
+ * Replaces each Secret value with its size and a fingerprint, so that changes remain visible. Also hides the
+ * last-applied annotation, which contains the values.
  */
 export function maskSecret(object: KubeObject): KubeObject {
   const masked: Record<string, unknown> = { ...object }

@@ -2,9 +2,9 @@ import type { Timer } from '#shared/async/index.ts'
 import { type ContextId, type ObjectRef, refKey } from '#shared/kube/index.ts'
 import { type FeedSources, ObjectFeed } from './feed.ts'
 
-/** How long an object that nobody shows is remembered, with the versions seen. */
+/** How long a feed and its history are cached after the last listener leaves. */
 const keepMilliseconds = 10 * 60_000
-/** Most objects remembered that nobody shows, and most of what they hold together. */
+/** Limits on the number and total size of idle feeds. */
 const maximumIdle = 50
 const maximumIdleBytes = 48 * 1024 * 1024
 
@@ -13,7 +13,7 @@ interface Entry {
   timer: Timer | null
 }
 
-/** Feeds by object: shared while shown, remembered for a while afterwards. */
+/** Shares one feed per object, and caches idle feeds for a limited time. */
 export class FeedStore {
   readonly #sources: FeedSources
   readonly #entries = new Map<string, Entry>()
@@ -22,7 +22,7 @@ export class FeedStore {
     this.#sources = sources
   }
 
-  /** Shows an object to a listener until the returned function is called. */
+  /** Subscribes to an object until `close` is called. */
   open(
     context: ContextId,
     ref: ObjectRef,
@@ -32,7 +32,7 @@ export class FeedStore {
     const entry = this.#entries.get(key) ?? { feed: new ObjectFeed(context, ref, this.#sources), timer: null }
     entry.timer?.cancel()
     entry.timer = null
-    // Last in the map: least likely to be forgotten.
+    // Reinsert to mark the entry as most recently used.
     this.#entries.delete(key)
     this.#entries.set(key, entry)
     const unsubscribe = entry.feed.subscribe(listener)
@@ -49,14 +49,13 @@ export class FeedStore {
     return this.#entries.get(keyOf(context, ref))?.feed ?? null
   }
 
-  /** Forgets everything; no timer is left. */
   close(): void {
     for (const entry of this.#entries.values()) entry.timer?.cancel()
     this.#entries.clear()
   }
 
   #remember(key: string, entry: Entry): void {
-    // Closed meanwhile: there is nothing left to remember it in.
+    // The store has been closed.
     if (this.#entries.get(key) !== entry) return
     entry.timer = this.#sources.clock.after(keepMilliseconds, () => this.#entries.delete(key))
     const idle = [...this.#entries].filter(([, other]) => other.feed.listenerCount === 0)

@@ -25,19 +25,16 @@ interface Served {
   readonly resources: ReadonlyMap<string, ServedResource>
   readonly tags: { readonly core: string; readonly named: string }
   readonly definitionsTag: string
-  /** Definitions by the group they define a kind of. */
+  /** CRDs by API group. */
   readonly definitions: ReadonlyMap<string, readonly Stored[]>
 }
 
-/** The groups of a real server, without those that definitions add. */
+/** The built-in API groups, as captured from a real server. */
 export function builtInGroups(): readonly GroupDiscovery[] {
   return readSchemaFile('discovery.json.gz') as readonly GroupDiscovery[]
 }
 
-/**
- * What the server serves: the built-in kinds as a real server describes them, and those that the
- * store's CustomResourceDefinitions add.
- */
+/** The resources that the simulator serves: the built-in kinds, plus those defined by CRDs in the store. */
 export class Catalog {
   readonly #store: SnapshotStore
   readonly #further: FurtherKinds
@@ -58,12 +55,12 @@ export class Catalog {
     })
   }
 
-  /** Groups in the order of discovery; the core group is the one without a name. */
+  /** Groups in discovery order. The core group has no name. */
   get groups(): readonly GroupDiscovery[] {
     return this.#serve().groups
   }
 
-  /** Changes whenever the document of the core group or that of the named groups does. */
+  /** ETags of the core and named-group discovery documents. */
   get tags(): Served['tags'] {
     return this.#serve().tags
   }
@@ -76,7 +73,7 @@ export class Catalog {
     return this.#serve().definitions.get(group) ?? []
   }
 
-  /** Changes whenever a definition does. */
+  /** Changes whenever a CRD changes. */
   get definitionsTag(): string {
     return this.#serve().definitionsTag
   }
@@ -119,7 +116,7 @@ export class Catalog {
     return { groups, resources, tags, definitions: byGroup(stored, crds), definitionsTag: String(++builds) }
   }
 
-  /** Columns of a built-in kind in whatever version they are known; an older one shows the same. */
+  /** Returns a built-in kind's columns from any known version, since older versions use the same ones. */
   #columnsOf({ group, resource }: StoredResource): readonly ColumnDefinition[] | null {
     for (const [key, columns] of this.#columns)
       if (key.startsWith(`${group}/`) && key.endsWith(`/${resource}`)) return columns
@@ -144,7 +141,7 @@ export class Catalog {
   }
 }
 
-/** Counts what was built: each is of other definitions. */
+/** Gives each catalog build a unique `crdRevision`. */
 let builds = 0
 
 function byGroup(

@@ -26,7 +26,7 @@ function servedVersions(definitions: readonly KubeObject[]): readonly CustomVers
   )
 }
 
-/** Groups that CustomResourceDefinitions add, their versions in the order of preference. */
+/** Returns the groups defined by CRDs, with versions in order of preference. */
 export function customGroups(definitions: readonly KubeObject[]): readonly GroupDiscovery[] {
   const groups = new Map<string, Map<string, ResourceDiscovery[]>>()
   for (const served of servedVersions(definitions)) {

@@ -1,6 +1,6 @@
 import type { GroupVersionKind } from '#shared/kube/index.ts'
 
-/** The parts of `apidiscovery.k8s.io/v2` that are read here; the rest is passed on as it came. */
+/** The subset of `apidiscovery.k8s.io/v2` that the simulator reads. Other fields pass through unchanged. */
 export interface GroupDiscovery {
   readonly metadata: { readonly name?: string }
   readonly versions: readonly VersionDiscovery[]
@@ -29,12 +29,11 @@ interface SubresourceDiscovery {
   readonly verbs: readonly string[]
 }
 
-/** `GroupVersion` as legacy discovery names it. */
 function groupVersion(group: string, version: string): string {
   return group === '' ? version : `${group}/${version}`
 }
 
-/** One entry of legacy `APIResourceList`s, subresources as `resource/subresource`. */
+/** Builds a legacy `APIResourceList`, with subresources named `resource/subresource`. */
 export function legacyResources(group: string, { version, resources }: VersionDiscovery): object {
   return {
     kind: 'APIResourceList',
@@ -62,7 +61,7 @@ export function legacyResources(group: string, { version, resources }: VersionDi
   }
 }
 
-/** A subresource whose kind is of another group-version says which. */
+/** A subresource lists its group and version only if they differ from its parent's. */
 function foreign(kind: GroupVersionKind, group: string, version: string): object {
   const isHome = kind.version === '' || (kind.group === group && kind.version === version)
   return isHome ? {} : { group: kind.group, version: kind.version }

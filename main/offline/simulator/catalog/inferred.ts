@@ -3,19 +3,19 @@ import { type ColumnDefinition, customTable, rowPrinter, withName } from '../tab
 import type { GroupDiscovery, ResourceDiscovery, VersionDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
-/** A kind that is served since there are objects of it: nothing else is known of it. */
+/** A kind with no built-in definition or CRD, inferred from its objects. */
 export interface InferredKind extends StoredResource {
   readonly version: string
   readonly kind: string
   readonly namespaced: boolean
-  /** Its objects are apart from those of other versions, which need not have the same fields. */
+  /** Each version is stored separately, because versions can have different fields. */
   readonly stored: StoredResource
 }
 
-/** What a store's objects say of kinds, beyond the built-in ones and the definitions. */
+/** Adjustments to the catalog, based on the objects in the store. */
 export interface FurtherKinds {
   readonly inferred: readonly InferredKind[]
-  /** Built-in `group/version/resource`s that are not offered: all objects are of another version. */
+  /** Built-in `group/version/resource` keys to hide, because all their objects use another version. */
   readonly withheld: ReadonlySet<string>
 }
 
@@ -23,7 +23,6 @@ export const noFurtherKinds: FurtherKinds = { inferred: [], withheld: new Set() 
 
 const verbs = ['get', 'list', 'watch']
 
-/** The groups without the resources that are withheld. */
 export function offered(
   groups: readonly GroupDiscovery[],
   { withheld }: FurtherKinds,
@@ -56,7 +55,7 @@ export function inferredGroups(kinds: readonly InferredKind[]): readonly GroupDi
   })
 }
 
-/** One group for each name, with the versions and resources of all that have it, in their order. */
+/** Merges groups with the same name, preserving the order of versions and resources. */
 export function mergedGroups(groups: readonly GroupDiscovery[]): readonly GroupDiscovery[] {
   const merged = new Map<string, GroupDiscovery>()
   for (const group of groups) {
@@ -88,7 +87,7 @@ function mergedVersions(
   return [...merged.values()]
 }
 
-/** @param columns those of the kind in another version, or null where none is known */
+/** @param columns the kind's columns from another version, or null if unknown */
 export function inferredResource(
   kind: InferredKind,
   nameColumn: ColumnDefinition,

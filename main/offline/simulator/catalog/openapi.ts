@@ -5,7 +5,7 @@ import { unpacked } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 import type { Catalog } from './catalog.ts'
 
-/** An OpenAPI document, gzipped where it comes from disk. */
+/** Bundled documents are gzipped, and generated ones are plain JSON. */
 export type OpenApiDocument =
   | { readonly form: 'gzip'; readonly bytes: Buffer; readonly tag: string }
   | { readonly form: 'json'; readonly text: string; readonly tag: string }
@@ -20,10 +20,10 @@ export function openApiDocument(catalog: Catalog, path: string): OpenApiDocument
   return { form: 'json', text: body, tag: hash(body) }
 }
 
-/** Indexes as of the tags of what they list: each takes a look at every definition there is. */
+/** Cached because building an index reads every CRD. */
 const indexes = new WeakMap<Catalog, { readonly tag: string; readonly index: object }>()
 
-/** `/openapi/v3`: the documents with their addresses, which change with the content. */
+/** Returns the `/openapi/v3` index. Each URL includes a hash of its document. */
 export function openApiIndex(catalog: Catalog): object {
   const tag = catalog.definitionsTag
   const known = indexes.get(catalog)

@@ -1,10 +1,10 @@
 import type { StoredResource } from '../store/index.ts'
 import type { ColumnDefinition, RowPrinter } from '../tables/index.ts'
 
-/** A resource in one of the versions it is served in. */
+/** One served version of a resource. */
 export interface ServedResource extends StoredResource {
   readonly version: string
-  /** Where its objects are, if not under its own group and plural. */
+  /** Overrides the storage key, which defaults to the group and plural name. */
   readonly stored?: StoredResource
   readonly kind: string
   readonly namespaced: boolean

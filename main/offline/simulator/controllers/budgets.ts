@@ -5,7 +5,7 @@ import { type Cluster, controllerOf, hasEnded, isGoing, places, wanted } from '.
 import { share } from './deployments.ts'
 import { isReady } from './replicas.ts'
 
-/** How many of its pods a budget lets go. Source: kubernetes/pkg/controller/disruption. */
+/** Updates a PodDisruptionBudget's status. Source: kubernetes/pkg/controller/disruption. */
 export function tendBudget(cluster: Cluster, budget: KubeObject): void {
   const pods = cluster.store
     .collection(places.pods)
@@ -38,7 +38,7 @@ const scaled: Readonly<Record<string, StoredResource>> = {
   StatefulSet: places.statefulSets,
 }
 
-/** As many pods as their controllers want, and those that have none. */
+/** Sums the controllers' desired replicas, plus one for each unmanaged Pod. */
 function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
   const owners = new Map<string, number>()
   let alone = 0

@@ -10,7 +10,7 @@ export interface ControllerSetup {
   readonly store: SnapshotStore
   readonly catalog: Catalog
   readonly clock: Clock
-  /** Of the names and identities that are made up: the same writes with the same seed make the same. */
+  /** Makes generated names and UIDs deterministic. */
   readonly seed: number
 }
 
@@ -40,7 +40,7 @@ export const places = {
 
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** The objects as controllers see and change them. Their writes pass no admission. */
+/** The simulated controllers' access to the store. Their writes bypass admission. */
 export class Cluster {
   readonly store: SnapshotStore
   readonly catalog: Catalog
@@ -64,13 +64,13 @@ export class Cluster {
     return stampOf(this.now)
   }
 
-  /** The object as it is now; null where it is gone or another one has its name. */
+  /** Returns the latest version of an object, or null if it was deleted or replaced. */
   again(resource: StoredResource, { metadata }: KubeObject): KubeObject | null {
     const found = this.store.get(resource, metadata.namespace ?? '', metadata.name)
     return found?.metadata.uid === metadata.uid ? found : null
   }
 
-  /** Objects that `owner` controls, by name. */
+  /** Lists the objects that `owner` controls, sorted by name. */
   controlled(resource: StoredResource, owner: KubeObject): readonly KubeObject[] {
     return this.store
       .collection(resource)
@@ -85,7 +85,7 @@ export class Cluster {
     return this.store.put(resource, { ...object, metadata })
   }
 
-  /** Writes an object, or removes it where nothing keeps it any longer. What is the same is not written. */
+  /** Writes an object if it changed, or removes it if its deletion is complete. */
   update(resource: StoredResource, object: KubeObject): void {
     const { namespace = '', name } = object.metadata
     const before = this.store.get(resource, namespace, name)
@@ -94,7 +94,7 @@ export class Cluster {
     else this.store.put(resource, object)
   }
 
-  /** Sets fields of a status, those that are undefined removed. */
+  /** Merges fields into the status. Undefined values remove the field. */
   setStatus(resource: StoredResource, object: KubeObject, fields: object): void {
     const status = Object.fromEntries(
       Object.entries({ ...fieldsOf(object.status), ...fields }).filter(([, value]) => value !== undefined),
@@ -102,7 +102,7 @@ export class Cluster {
     this.update(resource, { ...object, status })
   }
 
-  /** Sets fields of a spec, which the generation counts. */
+  /** Merges fields into the spec and increments the generation if it changed. */
   setSpec(resource: StoredResource, object: KubeObject, fields: object): KubeObject {
     const spec = { ...fieldsOf(object.spec), ...fields }
     if (sameJson(spec as never, object.spec as never)) return object
@@ -116,7 +116,7 @@ export class Cluster {
     else this.update(resource, deletion.object as never)
   }
 
-  /** The end of a name that is not taken. */
+  /** Returns an unused name that starts with `prefix`. */
   freeName(resource: StoredResource, namespace: string, prefix: string, ...parts: readonly string[]): string {
     for (let attempt = 0; ; attempt++) {
       const name = prefix + this.suffix(5, ...parts, String(attempt))
@@ -138,7 +138,6 @@ export class Cluster {
     return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`
   }
 
-  /** Records an event about an object. */
   tell(about: KubeObject, reason: string, message: string, component: string, type = 'Normal'): void {
     const { namespace = 'default', name, uid } = about.metadata
     const now = this.stamp
@@ -160,7 +159,7 @@ export function controllerOf({ metadata }: KubeObject): OwnerReference | undefin
   return metadata.ownerReferences?.find(each => each.controller === true)
 }
 
-/** The reference of what a controller makes to its owner. */
+/** Creates a controller owner reference. */
 export function controlledBy(owner: KubeObject): OwnerReference & { readonly blockOwnerDeletion: boolean } {
   const { apiVersion, kind, metadata } = owner
   const { name, uid = '' } = metadata
@@ -172,13 +171,13 @@ export const isGoing = ({ metadata }: KubeObject): boolean => metadata.deletionT
 export const hasEnded = (pod: KubeObject): boolean =>
   ['Succeeded', 'Failed'].includes(String(at(pod, 'status', 'phase')))
 
-/** A whole number of a spec or status, or what stands for none. */
+/** Returns a numeric spec field, or `fallback` if it is unset. */
 export function wanted(object: KubeObject, field: string, fallback: number): number {
   const value = at(object, 'spec', field)
   return typeof value === 'number' ? value : fallback
 }
 
-/** Pods that one workload gets at most: two thousand million are asked for as easily as two. */
+/** Caps the Pods per workload, because users can request any replica count. */
 export const mostPods = 500
 
 function same(a: KubeObject, b: KubeObject): boolean {

@@ -15,14 +15,14 @@ import { tendReplicaSet } from './replicas.ts'
 import { tendStatefulSet } from './statefulSets.ts'
 import { tendStorage } from './storage.ts'
 
-/** Milliseconds between what is noticed and what is done about it, so that changes can be followed. */
+/** Delays reconciliation so that users can watch each step. */
 const pace = 250
 
 type Tend = (cluster: Cluster, object: KubeObject) => void
 
 const keyOf = ({ group, resource }: StoredResource): string => `${group}/${resource}`
 
-/** Workloads, in the order in which they act. */
+/** In reconciliation order. */
 const workloads: ReadonlyMap<string, Tend> = new Map([
   [keyOf(places.deployments), tendDeployment],
   [keyOf(places.replicaSets), tendReplicaSet],
@@ -38,8 +38,8 @@ interface Tended {
 }
 
 /**
- * Simulated controllers: they act on what clients write, so that what a write leads to can be watched. A workload
- * is looked after once a client wrote it or something that belongs to it; all others stay as they were made.
+ * Simulated controllers that react to client writes. A workload is reconciled only after a client has written
+ * it or one of its dependents. Other workloads keep their initial state.
  */
 export class Controllers {
   readonly #cluster: Cluster
@@ -48,14 +48,14 @@ export class Controllers {
   readonly #kubelet: Kubelet
   readonly #unsubscribe: () => void
   readonly #tended = new Map<string, Tended>()
-  /** Those of them that something changed about. */
+  /** UIDs of managed workloads that need reconciling. */
   readonly #changed = new Set<string>()
-  /** Objects of other kinds to look at in the next run, by kind. */
+  /** Namespaces and CRDs to reconcile in the next run, keyed by UID. */
   readonly #namespaces = new Map<string, KubeObject>()
   readonly #definitions = new Map<string, KubeObject>()
-  /** Namespaces whose budgets have to be counted again. */
+  /** Namespaces whose PDBs need recalculating. */
   readonly #disturbed = new Set<string>()
-  /** Namespaces whose services may lead to other pods. */
+  /** Namespaces whose Service endpoints may have changed. */
   readonly #rewired = new Set<string>()
   #timer: Timer | null = null
   #due = Number.POSITIVE_INFINITY
@@ -68,7 +68,7 @@ export class Controllers {
     this.#unsubscribe = setup.store.subscribe((resource, change) => this.#seen(resource, change))
   }
 
-  /** Told of what a client wrote. */
+  /** Called after each client write. */
   written(resource: StoredResource, before: KubeObject | null, after: KubeObject | null): void {
     const object = after ?? before
     if (object === null) return
@@ -88,7 +88,7 @@ export class Controllers {
     this.#timer = null
   }
 
-  /** Looks after an object, where it is a workload, and after those that it belongs to. */
+  /** Starts managing the object, if it is a workload, and its owners. */
   #tend(resource: StoredResource, object: KubeObject): void {
     const { uid, namespace = '', ownerReferences = [] } = object.metadata
     if (uid !== undefined && workloads.has(keyOf(resource))) this.#tended.set(uid, { resource, object })
@@ -107,7 +107,7 @@ export class Controllers {
     const { object, type, previous } = change
     const { uid = '', namespace = '' } = object.metadata
     const key = keyOf(resource)
-    // What belongs to a workload that is looked after is looked after too; so is what is left of one.
+    // Workloads owned by a managed workload become managed too.
     if (type === 'DELETED') this.#tended.delete(uid)
     else if (workloads.has(key) && this.#hasTendedOwner(object)) this.#tended.set(uid, { resource, object })
     if (previous !== null) this.#mark(previous)
@@ -122,7 +122,7 @@ export class Controllers {
     this.#wake(pace)
   }
 
-  /** Has an object looked at, where it is looked after, and all that it belongs to. */
+  /** Queues the object and its owners, if they are managed. */
   #mark({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void {
     if (this.#changed.has(uid)) return
     if (this.#tended.has(uid)) this.#changed.add(uid)
@@ -184,7 +184,7 @@ export class Controllers {
     }
   }
 
-  /** What is still there is looked at again with the next change of whatever. */
+  /** If the object still exists, reconciles it again after the next store change. */
   #keep(waiting: Map<string, KubeObject>, resource: StoredResource, object: KubeObject): void {
     const current = this.#cluster.again(resource, object)
     if (current !== null) waiting.set(current.metadata.uid ?? '', current)

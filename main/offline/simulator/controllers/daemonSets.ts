@@ -8,7 +8,7 @@ import { currentRevision, hashOf } from './revisions.ts'
 const component = 'daemonset-controller'
 const nodeOf = (pod: KubeObject): string => text(at(pod, 'spec', 'nodeName'))
 
-/** A pod on every node that takes it; of a new template they are replaced one by one. */
+/** Runs one Pod on each eligible node, and replaces outdated Pods one at a time. */
 export function tendDaemonSet(cluster: Cluster, set: KubeObject): void {
   if (isGoing(set)) return
   adopt(cluster, places.pods, set)

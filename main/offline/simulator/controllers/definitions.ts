@@ -4,7 +4,7 @@ import { text } from '../tables/index.ts'
 import { type Cluster, isGoing, places } from './cluster.ts'
 import { withoutFinalizer } from './garbage.ts'
 
-/** Says of a definition that its kind is served, as it is from its creation on; deletes its objects with it. */
+/** Marks a CRD as established, or deletes its custom resources if it is terminating. */
 export function tendDefinition(cluster: Cluster, definition: KubeObject): void {
   if (isGoing(definition)) removeObjects(cluster, definition)
   else cluster.setStatus(places.definitions, definition, establishedStatus(definition, cluster.stamp))

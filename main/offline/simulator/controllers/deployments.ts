@@ -7,7 +7,7 @@ import { hasTemplate, plainTemplate } from './templates.ts'
 const revisionKey = 'deployment.kubernetes.io/revision'
 const component = 'deployment-controller'
 
-/** Rolls a deployment out through its replica sets, a step at a time. Source: kubernetes/pkg/controller/deployment. */
+/** Advances a Deployment's rollout by one step. Source: kubernetes/pkg/controller/deployment. */
 export function tendDeployment(cluster: Cluster, deployment: KubeObject): void {
   if (isGoing(deployment)) return
   adopt(cluster, places.replicaSets, deployment)
@@ -31,7 +31,7 @@ const size = (set: KubeObject): number => wanted(set, 'replicas', 1)
 const available = (set: KubeObject): number => integer(at(set, 'status', 'availableReplicas'))
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
 
-/** While it is paused it is scaled, and not rolled out. */
+/** A paused Deployment is scaled but not rolled out. */
 function scaleAlone(cluster: Cluster, deployment: KubeObject, sets: readonly KubeObject[]): void {
   const [largest] = [...sets].sort((a, b) => size(b) - size(a) || revisionOf(b) - revisionOf(a))
   if (largest === undefined) return
@@ -67,7 +67,7 @@ function addSet(cluster: Cluster, deployment: KubeObject, sets: readonly KubeObj
   })
 }
 
-/** A replica set that is rolled out again counts as the newest. */
+/** A reused ReplicaSet gets the newest revision number. */
 function renumber(
   cluster: Cluster,
   deployment: KubeObject,
@@ -122,7 +122,7 @@ function roll(
   else scale(cluster, deployment, current, aim)
 }
 
-/** Takes away what is not available first, then as much as may go. */
+/** Removes unavailable replicas first, then up to `spare` available ones. */
 function shrink(cluster: Cluster, deployment: KubeObject, old: readonly KubeObject[], spare: number): void {
   let left = Math.max(0, spare)
   for (const set of [...old].sort((a, b) => revisionOf(a) - revisionOf(b))) {
@@ -133,7 +133,7 @@ function shrink(cluster: Cluster, deployment: KubeObject, old: readonly KubeObje
   }
 }
 
-/** Both in pods; of percentages, the surge is rounded up. */
+/** Resolves maxSurge (rounded up) and maxUnavailable (rounded down) to Pod counts. */
 function limitsOf(deployment: KubeObject, replicas: number) {
   const rolling = fieldsOf(at(deployment, 'spec', 'strategy', 'rollingUpdate'))
   const surge = share(rolling.maxSurge, replicas, Math.ceil)

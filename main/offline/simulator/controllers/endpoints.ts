@@ -5,7 +5,7 @@ import { isReady } from './replicas.ts'
 
 const ofService = 'kubernetes.io/service-name'
 
-/** Which pods a service leads to. One slice holds all of them. */
+/** Maintains a single EndpointSlice for a Service's Pods. */
 export function tendService(cluster: Cluster, service: KubeObject): void {
   const selector = fieldsOf(at(service, 'spec', 'selector'))
   if (isGoing(service) || Object.keys(selector).length === 0) return
@@ -35,7 +35,7 @@ function endpointOf(pod: KubeObject): object {
   }
 }
 
-/** Whether pods or their readiness differ from what a slice says. */
+/** Whether the Pods or their readiness differ from the slice. */
 function isOther(slice: KubeObject, endpoints: readonly object[]): boolean {
   const said = (each: unknown): string =>
     `${text(at(each, 'targetRef', 'uid'))} ${at(each, 'conditions', 'ready') !== false}`
@@ -71,7 +71,7 @@ function newSlice(
   }
 }
 
-/** A port that goes by a name is that of the pods' container. */
+/** Resolves a named port against the Pod's containers. */
 function numberOf(port: unknown, pod: KubeObject | undefined): number | null {
   if (typeof port === 'number') return port
   const ports = listOf(at(pod, 'spec', 'containers')).flatMap(each => listOf(at(each, 'ports')))

@@ -10,16 +10,15 @@ interface Place {
 }
 
 /**
- * Collects what belonged to objects that are gone, as the garbage collector of a real cluster does: in the
- * background, before its owner (foreground), or not at all (orphan).
- * Source: kubernetes/pkg/controller/garbagecollector.
+ * Simulates the garbage collector, with background, foreground and orphan propagation. Source:
+ * kubernetes/pkg/controller/garbagecollector.
  */
 export class GarbageCollector {
   readonly #cluster: Cluster
   readonly #living = new Map<string, Place>()
-  /** Those that name an owner, by its uid. */
+  /** Maps an owner's UID to the UIDs of its dependents. */
   readonly #dependents = new Map<string, Set<string>>()
-  /** Uids to look at. */
+  /** UIDs to process. */
   readonly #queue = new Set<string>()
 
   constructor(cluster: Cluster) {
@@ -36,7 +35,7 @@ export class GarbageCollector {
       return
     }
     for (const uid of this.#dependents.get(object.metadata.uid ?? '') ?? []) this.#queue.add(uid)
-    // An owner that waits for its dependents may have one less.
+    // This may unblock an owner that is waiting for its dependents.
     for (const { uid } of object.metadata.ownerReferences ?? []) this.#queue.add(uid)
   }
 
@@ -60,7 +59,7 @@ export class GarbageCollector {
     }
   }
 
-  /** Looks at all that waits, and at what comes of it. */
+  /** Drains the queue, including items added while it runs. */
   run(): void {
     for (const uid of this.#queue) {
       this.#queue.delete(uid)
@@ -96,7 +95,7 @@ export class GarbageCollector {
     this.#finish(resource, owner, orphanFinalizer)
   }
 
-  /** Deletes dependents, and lets their owner go once none is left that blocks it. */
+  /** Deletes the dependents, then removes the owner's finalizer once none of them blocks it. */
   #waitFor(resource: StoredResource, owner: KubeObject): void {
     const dependents = this.#dependentsOf(owner)
     for (const { resource: place, object } of dependents)
@@ -153,7 +152,7 @@ export class GarbageCollector {
   }
 }
 
-/** The fields of a manager without references to owners that are taken away. */
+/** Removes the matching owner references from a managedFields entry. */
 function withoutReferences(entry: ManagedFieldsEntry, isGone: (uid: string) => boolean): ManagedFieldsEntry {
   const fields = fieldsOf(entry.fieldsV1)
   const { 'f:ownerReferences': references, ...others } = fieldsOf(fields['f:metadata'])

@@ -1,6 +1,6 @@
 /**
- * Controllers, scheduler and kubelets of the sample cluster, all of them simulated: they act on what clients write.
- * Nothing of it runs anywhere, and nothing of it is kept.
+ * Simulated controllers, scheduler and kubelets for the sample cluster. They react to client writes in
+ * memory. No containers run and nothing is persisted.
  */
 export type { ControllerSetup } from './cluster.ts'
 export { Controllers } from './controllers.ts'

@@ -3,7 +3,9 @@ import { hasCondition, integer, text } from '../tables/index.ts'
 import { type Cluster, isGoing, mostPods, places, wanted } from './cluster.ts'
 import { activePods, isReady, podOf } from './replicas.ts'
 
-/** Runs the pods of a job until enough of them have succeeded, as here all of them do; none while it is suspended. */
+/**
+ * Creates Pods until the Job reaches its completions, unless it is suspended. Simulated Pods always succeed.
+ */
 export function tendJob(cluster: Cluster, job: KubeObject): void {
   if (isGoing(job) || hasCondition(job, 'Complete') || hasCondition(job, 'Failed')) return
   const succeeded = cluster
@@ -65,7 +67,7 @@ function conditionsOf({ stamp }: Cluster, job: KubeObject, isSuspended: boolean,
   return conditions.length === 0 ? undefined : conditions
 }
 
-/** What runs of a job counts in the CronJob that made it. */
+/** Lists the CronJob's running Jobs in `status.active`. */
 export function tendCronJob(cluster: Cluster, cronJob: KubeObject): void {
   const resource = { group: 'batch', resource: 'cronjobs' }
   const active = cluster

@@ -6,20 +6,20 @@ import { integer, text } from '../tables/index.ts'
 import { type Cluster, controllerOf, hasEnded, isGoing, places } from './cluster.ts'
 import { chooseNode } from './nodes.ts'
 
-/** Longest that a pod takes to end, whatever its grace: nothing runs in it that would have to be waited for. */
+/** Caps the grace period, since simulated Pods have no processes to wait for. */
 export const longestEnding = 2000
-/** A pod is ready this long after it has a node. */
+/** Time from scheduling until a Pod is ready. */
 const starting = 1000
-/** A pod of a job is done this long after it has started. */
+/** Time from start until a Job's Pod succeeds. */
 const working = 4000
 
 /**
- * Stands for the scheduler and the kubelets: gives nodes to pods that are new, lets them start and, those of
- * jobs, succeed, and ends those that are deleted. Pods that were there from the start stay as they are.
+ * Simulates the scheduler and kubelets: schedules and starts new Pods, completes Job Pods, and finishes
+ * deletions. Preexisting Pods keep their initial state.
  */
 export class Kubelet {
   readonly #cluster: Cluster
-  /** Pods that came since, and those that are going. */
+  /** New and terminating Pods, keyed by UID. */
   readonly #pods = new Map<string, KubeObject>()
 
   constructor(cluster: Cluster) {
@@ -34,7 +34,7 @@ export class Kubelet {
       this.#pods.set(uid, object)
   }
 
-  /** @returns milliseconds until there is something to do again; null for when something changes */
+  /** Returns the milliseconds until the next run is needed, or null if there is no timed work. */
   run(): number | null {
     let next: number | null = null
     for (const [uid, seen] of this.#pods) {
@@ -46,7 +46,7 @@ export class Kubelet {
     return next
   }
 
-  /** @returns milliseconds until the pod's next step; null where none comes by itself */
+  /** Returns the milliseconds until the Pod's next transition, or null if there is none. */
   #step(pod: KubeObject): number | null {
     if (isGoing(pod)) return this.#end(pod)
     if (hasEnded(pod)) return null
@@ -106,14 +106,13 @@ export class Kubelet {
   }
 }
 
-/** Nothing more happens to it by itself. */
 const isSettled = (pod: KubeObject): boolean => !isGoing(pod) && text(at(pod, 'spec', 'nodeName')) !== ''
 
 const isNew = (pod: KubeObject): boolean =>
   at(pod, 'status', 'phase') === undefined ||
   (at(pod, 'status', 'phase') === 'Pending' && at(pod, 'status', 'containerStatuses') === undefined)
 
-/** Pods of another scheduler wait for that one to bind them. */
+/** Pods that name another scheduler are left for it to bind. */
 const isOurs = (pod: KubeObject): boolean =>
   text(at(pod, 'spec', 'schedulerName'), 'default-scheduler') === 'default-scheduler'
 

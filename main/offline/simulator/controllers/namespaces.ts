@@ -2,7 +2,7 @@ import { at, fieldsOf, type KubeObject, listOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { type Cluster, isGoing, places } from './cluster.ts'
 
-/** What every new namespace gets. */
+/** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
 export function furnish(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
   if (cluster.store.get(places.accounts, namespace, 'default') === null)
     cluster.create(places.accounts, {
@@ -25,8 +25,8 @@ interface Left {
 }
 
 /**
- * Empties a namespace that is being deleted, says in its conditions what is left, and lets it go once nothing
- * is. Source: kubernetes/pkg/controller/namespace/deletion.
+ * Deletes a terminating namespace's contents and reports what remains in its conditions. Removes the
+ * finalizer once it is empty. Source: kubernetes/pkg/controller/namespace/deletion.
  */
 export function emptyNamespace(cluster: Cluster, namespace: KubeObject): void {
   for (const { resource, object } of contentOf(cluster, namespace))
@@ -47,7 +47,7 @@ export function emptyNamespace(cluster: Cluster, namespace: KubeObject): void {
   })
 }
 
-/** What is no object of its own but shows others goes with those. */
+/** These groups are derived from other objects and disappear with them. */
 const derived = new Set(['metrics.k8s.io'])
 
 function contentOf({ store }: Cluster, { metadata }: KubeObject): readonly Left[] {

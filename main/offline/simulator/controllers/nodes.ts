@@ -3,8 +3,8 @@ import { hasCondition, text } from '../tables/index.ts'
 import { type Cluster, places } from './cluster.ts'
 
 /**
- * The node for a pod: of those that take it the one with the fewest pods, the first by name of equals. Null
- * where none does, with the reason as the scheduler words it. Resources and affinity are not weighed.
+ * Picks the eligible node with the fewest Pods, breaking ties by name, or returns a scheduler-style reason.
+ * Ignores resources and affinity.
  */
 export function chooseNode(
   cluster: Cluster,
@@ -66,7 +66,7 @@ function tolerates(pod: KubeObject, taint: unknown): boolean {
   })
 }
 
-/** Whether the pods of a daemon set run on a node: being cordoned is no reason against it, as for the real one. */
+/** Whether a DaemonSet Pod can run on the node. As in Kubernetes, cordoned nodes are eligible. */
 export function takesDaemon(node: KubeObject, pod: KubeObject): boolean {
   const asDaemon = { ...pod, spec: { ...fieldsOf(pod.spec), tolerations: daemonTolerations(pod) } }
   return refusalOf(node, asDaemon) === null

@@ -14,7 +14,7 @@ import {
 
 export const isReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready') && !isGoing(pod)
 
-/** A pod of a template, controlled by `owner`. */
+/** Creates a Pod from a template, controlled by `owner`. */
 export function podOf(
   owner: KubeObject,
   template: unknown,
@@ -40,7 +40,7 @@ export function podOf(
   }
 }
 
-/** Objects that are nobody's and that `owner` selects become its own. */
+/** Adopts objects that match the owner's selector and have no controller. */
 export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObject): void {
   if (isGoing(owner)) return
   for (const object of cluster.store.collection(resource).list(owner.metadata.namespace)) {
@@ -51,7 +51,7 @@ export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObj
   }
 }
 
-/** As many pods as a replica set wants, and its status. */
+/** Scales a ReplicaSet's Pods and updates its status. */
 export function tendReplicaSet(cluster: Cluster, set: KubeObject): void {
   if (isGoing(set)) return
   adopt(cluster, places.pods, set)
@@ -82,7 +82,7 @@ export function activePods(cluster: Cluster, owner: KubeObject): readonly KubeOb
   return cluster.controlled(places.pods, owner).filter(pod => !isGoing(pod) && !hasEnded(pod))
 }
 
-/** Those without a node go first, then those that are not ready, then the youngest. */
+/** Deletes unscheduled Pods first, then unready Pods, then the newest. */
 function firstToGo(a: KubeObject, b: KubeObject): number {
   const rank = (pod: KubeObject): number =>
     text(at(pod, 'spec', 'nodeName')) === '' ? 0 : isReady(pod) ? 2 : 1

@@ -4,19 +4,19 @@ import { integer, text } from '../tables/index.ts'
 import { type Cluster, controlledBy, places, wanted } from './cluster.ts'
 import { plainTemplate } from './templates.ts'
 
-/** The ControllerRevision of the template that a StatefulSet or DaemonSet has now; made where there is none. */
+/** Returns the ControllerRevision for the owner's current template, creating it if needed. */
 export function currentRevision(cluster: Cluster, owner: KubeObject): KubeObject {
   const template = plainTemplate(at(owner, 'spec', 'template'))
   const all = cluster.controlled(places.revisions, owner)
   const newest = Math.max(0, ...all.map(each => integer(each.revision)))
   const found = all.find(each => sameJson(plainTemplate(at(each, 'data', 'spec', 'template')), template))
   if (found === undefined) return addRevision(cluster, owner, template, newest + 1)
-  // What is rolled back to counts as the newest.
+  // A rollback makes the old revision the newest.
   if (integer(found.revision) < newest) cluster.update(places.revisions, { ...found, revision: newest + 1 })
   return found
 }
 
-/** The hash by which the pods of a revision are known. */
+/** The hash that labels a revision's Pods. */
 export const hashOf = (revision: KubeObject): string =>
   revision.metadata.labels?.['controller.kubernetes.io/hash'] ?? revision.metadata.name
 
@@ -44,7 +44,7 @@ function addRevision(
   })
 }
 
-/** Keeps as many past revisions as the owner wants, and those that pods are still of. */
+/** Deletes unused revisions beyond revisionHistoryLimit. */
 function prune(cluster: Cluster, owner: KubeObject): void {
   const pods = cluster.controlled(places.pods, owner)
   const used = new Set(pods.map(pod => text(pod.metadata.labels?.['controller-revision-hash'])))

@@ -6,7 +6,10 @@ import { currentRevision } from './revisions.ts'
 
 const component = 'statefulset-controller'
 
-/** Pods in their order, one after the other unless told otherwise. Source: kubernetes/pkg/controller/statefulset. */
+/**
+ * Manages Pods in ordinal order, one at a time unless the policy is Parallel. Source:
+ * kubernetes/pkg/controller/statefulset.
+ */
 export function tendStatefulSet(cluster: Cluster, set: KubeObject): void {
   if (isGoing(set)) return
   adopt(cluster, places.pods, set)
@@ -26,7 +29,7 @@ const isParallel = (set: KubeObject): boolean => at(set, 'spec', 'podManagementP
 
 type Pods = ReadonlyMap<string, KubeObject>
 
-/** @returns whether all pods that should be there are, and are ready */
+/** Creates missing Pods. Returns false if the controller must wait for one to become ready. */
 function grow(cluster: Cluster, set: KubeObject, pods: Pods, revision: KubeObject): boolean {
   let isWhole = true
   for (const name of namesOf(set)) {
@@ -78,7 +81,7 @@ function addClaim(cluster: Cluster, set: KubeObject, claim: unknown, pod: string
   })
 }
 
-/** The last pods go first. @returns whether there are none too many */
+/** Deletes surplus Pods, highest ordinal first. Returns true if there are none. */
 function shrink(cluster: Cluster, set: KubeObject, pods: Pods): boolean {
   const kept = new Set(namesOf(set))
   const surplus = [...pods.values()].filter(({ metadata }) => !kept.has(metadata.name)).sort(lastFirst)
@@ -99,7 +102,7 @@ function remove(cluster: Cluster, set: KubeObject, pod: KubeObject): void {
   cluster.tell(set, 'SuccessfulDelete', message, component)
 }
 
-/** Replaces the last pod that is of another revision, down to the partition. */
+/** Replaces the highest outdated Pod at or above the partition. */
 function replace(cluster: Cluster, set: KubeObject, pods: Pods, revision: KubeObject): void {
   const strategy = at(set, 'spec', 'updateStrategy')
   if (at(strategy, 'type') === 'OnDelete') return

@@ -3,7 +3,7 @@ import { text } from '../tables/index.ts'
 import { type Cluster, hasEnded, isGoing, places } from './cluster.ts'
 import { withoutFinalizer } from './garbage.ts'
 
-/** Lets claims go that no pod uses and volumes that no claim has, and reclaims the volumes of claims that went. */
+/** Removes protection finalizers from unused PVCs and unbound volumes, and applies reclaim policies. */
 export function tendStorage(cluster: Cluster): void {
   const { store } = cluster
   for (const claim of store.collection(places.claims).list().filter(isGoing))

@@ -4,7 +4,7 @@ import { at, fieldsOf, type JsonObject, type KubeObject } from '#shared/kube/ind
 
 const generated = new Set(['pod-template-hash'])
 
-/** A pod template with all defaults, without the label that tells replica sets apart. */
+/** Applies defaults to a Pod template and removes the `pod-template-hash` label, for comparison. */
 export function plainTemplate(template: unknown): JsonObject {
   const { $patch: _patch, ...rest } = fieldsOf(template)
   const labels = Object.entries(fieldsOf(at(rest, 'metadata', 'labels'))).filter(

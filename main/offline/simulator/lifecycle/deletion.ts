@@ -2,7 +2,10 @@ import { at, fieldsOf, type Json, type JsonObject, listOf } from '#shared/kube/i
 import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 
-/** What a deletion makes of an object: marked, and there until its finalizers and its grace are over, or removed. */
+/**
+ * The result of a delete. The object is either removed, or marked until its finalizers and grace period
+ * finish.
+ */
 export interface Deletion {
   readonly object: JsonObject
   readonly isRemoved: boolean
@@ -17,7 +20,7 @@ const is = (resource: StoredResource, group: string, plural: string): boolean =>
 
 /**
  * Source: apiserver, pkg/registry/rest/delete.go and pkg/registry/generic/registry/store.go.
- * @param options of the deletion @param now milliseconds since the epoch
+ * @param now milliseconds since the epoch
  */
 export function deletionOf(
   object: JsonObject,
@@ -35,7 +38,7 @@ export function deletionOf(
     ]),
   ]
   const grace = is(resource, '', 'pods') ? graceOf(object, options) : 0
-  // A definition is only marked.
+  // A CRD gets only a deletionTimestamp.
   const marked = isDefinition
     ? { ...metadata, deletionTimestamp: metadata.deletionTimestamp ?? stampOf(now) }
     : markedMetadata(metadata, grace, now)
@@ -51,13 +54,13 @@ export function deletionOf(
   }
 }
 
-/** The end of the year 9999, in milliseconds since the epoch: no stamp has room for what is later. */
+/** The end of the year 9999, the latest time that RFC 3339 can represent. */
 const latest = 253_402_300_799_000
 
 export const stampOf = (at: number): string =>
   new Date(Math.min(at, latest)).toISOString().replace(/\.\d+Z$/, 'Z')
 
-/** A deletion that was asked for before can only be made shorter. */
+/** A repeated delete can only shorten the grace period. */
 function markedMetadata(metadata: JsonObject, grace: number, now: number): JsonObject {
   const before = text(metadata.deletionTimestamp)
   if (before !== '') {
@@ -75,18 +78,18 @@ function markedMetadata(metadata: JsonObject, grace: number, now: number): JsonO
   }
 }
 
-/** Seconds that a pod is given to end; none where nothing runs. Source: kubernetes/pkg/registry/core/pod/strategy.go. */
+/** Returns 0 for unscheduled or finished Pods. Source: kubernetes/pkg/registry/core/pod/strategy.go. */
 function graceOf(pod: JsonObject, { gracePeriodSeconds }: JsonObject): number {
   const isScheduled = (at(pod, 'spec', 'nodeName') ?? '') !== ''
   const hasEnded = ['Failed', 'Succeeded'].includes(String(at(pod, 'status', 'phase')))
   if (!isScheduled || hasEnded) return 0
   const own = Number(at(pod, 'spec', 'terminationGracePeriodSeconds') ?? 30)
   const asked = typeof gracePeriodSeconds === 'number' ? gracePeriodSeconds : own
-  // A negative one counts as the least there is.
+  // Negative values are treated as one second.
   return asked < 0 ? 1 : asked
 }
 
-/** Jobs and replication controllers keep their pods unless told otherwise, as they did from the start. */
+/** For backward compatibility, Jobs and ReplicationControllers orphan their Pods by default. */
 const orphaning = new Set(['batch/jobs', '/replicationcontrollers'])
 
 function finalizersOf(
@@ -110,7 +113,7 @@ function finalizersOf(
   ]
 }
 
-/** A namespace goes through a phase of its own, and only once nothing is left in it. */
+/** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
 function namespaceDeletion(object: JsonObject, now: number): Deletion {
   const metadata = fieldsOf(object.metadata) as JsonObject
   const isHeld = [object.metadata, object.spec].some(part => listOf(at(part, 'finalizers')).length > 0)
@@ -136,7 +139,7 @@ function terminatingDefinition(object: JsonObject, now: number): JsonObject {
   return { ...object, status: { ...status, conditions: [...others, condition] } }
 }
 
-/** Whether nothing keeps an object that is marked as deleted. */
+/** Whether a terminating object has no finalizers or grace period left. */
 export function isOver(object: JsonObject, resource: StoredResource): boolean {
   const { metadata, spec } = object
   if (text(at(metadata, 'deletionTimestamp')) === '' || listOf(at(metadata, 'finalizers')).length > 0)
@@ -145,13 +148,13 @@ export function isOver(object: JsonObject, resource: StoredResource): boolean {
   return Number(at(metadata, 'deletionGracePeriodSeconds') ?? 0) === 0
 }
 
-/** Resources whose deletion answers with the object (`ReturnDeletedObject` of kubernetes/pkg/registry). */
+/** Resources whose DELETE returns the object (`ReturnDeletedObject` in kubernetes/pkg/registry). */
 const returned = new Set([
   ...['pods', 'services', 'persistentvolumeclaims', 'persistentvolumes', 'resourcequotas', 'serviceaccounts'],
   ...['podtemplates', 'replicationcontrollers'],
 ])
 
-/** What a deletion answers: the object where it is still there for a while, else a status. */
+/** Returns the object if it still exists or its kind returns deleted objects, and a Status otherwise. */
 export function deletionAnswer(
   before: JsonObject,
   { object, isRemoved }: Deletion,

@@ -1,8 +1,7 @@
-// Rebuilds the files of this folder from a real API server: what it says of its groups, its
-// schemas (without descriptions) and the columns of its tables. Run it when the test cluster's
-// Kubernetes version changes:
-//   node main/offline/simulator/schemas/refresh.mjs KUBECONFIG
-// where KUBECONFIG signs in with a token (the test cluster writes one such file).
+// Regenerates this folder's discovery data, OpenAPI schemas (without descriptions) and Table columns from a
+// real API server. Run it when the test cluster's Kubernetes version changes:
+// node refresh.mjs KUBECONFIG
+// KUBECONFIG must use token authentication, like the one that the test cluster writes.
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { request } from 'node:https'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +10,7 @@ import { parse } from 'yaml'
 
 const folder = fileURLToPath(new URL('.//', import.meta.url))
 
-/** The groups that the sample cluster serves, each with the versions it serves. */
+/** The API groups and versions that the sample cluster serves. */
 const served = {
   '': ['v1'],
   'admissionregistration.k8s.io': ['v1'],
@@ -56,7 +55,7 @@ function get(path, accept = 'application/json') {
   })
 }
 
-/** Descriptions go, save where `description` is the name of a field. */
+/** Removes descriptions, but keeps properties that are named `description`. */
 function withoutDescriptions(value, isFieldMap = false) {
   if (Array.isArray(value)) return value.map(item => withoutDescriptions(item))
   if (value === null || typeof value !== 'object') return value

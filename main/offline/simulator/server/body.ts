@@ -2,10 +2,10 @@ import type { IncomingMessage } from 'node:http'
 import { deepest } from '#shared/apiserver/go/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
-/** Most that a body may have, in bytes: the limit of the real server. */
+/** The real API server's request size limit, in bytes. */
 export const bodyLimit = 3 * 1024 * 1024
 
-/** The text of a body. @throws StatusError 413 for one that is too long */
+/** @throws StatusError 413 if the body exceeds the limit */
 export function readBody(request: IncomingMessage, limit = bodyLimit): Promise<string> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = []
@@ -16,7 +16,7 @@ export function readBody(request: IncomingMessage, limit = bodyLimit): Promise<s
       else chunks.length = 0
     })
     request.on('error', reject)
-    // What is too long is read to its end, so that the answer finds whoever is still sending.
+    // Read an oversized body to the end, so that the client is ready to receive the error.
     request.on('end', () => {
       if (length <= limit) resolve(Buffer.concat(chunks).toString('utf8'))
       else reject(tooLong(limit))
@@ -27,7 +27,7 @@ export function readBody(request: IncomingMessage, limit = bodyLimit): Promise<s
 const tooLong = (limit: number): StatusError =>
   new StatusError(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${limit}`)
 
-/** The value of a JSON text. @param what named in the message. @throws StatusError 400 */
+/** @throws StatusError 400 for invalid or deeply nested JSON */
 export function parseJson(text: string, what: string): unknown {
   let value: unknown
   try {
@@ -56,7 +56,6 @@ export function mediaType(request: IncomingMessage, otherwise = ''): string {
   return type.trim().toLowerCase()
 }
 
-/** @param accepted media types that would be taken */
 export function unsupportedMediaType(accepted: readonly string[]): StatusError {
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`
   return new StatusError(415, 'UnsupportedMediaType', message)

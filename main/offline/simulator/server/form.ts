@@ -3,7 +3,7 @@ import type { ServedResource } from '../catalog/served.ts'
 import { type Cell, type ColumnDefinition, rowConditions } from '../tables/index.ts'
 import { StatusError } from './status.ts'
 
-/** How objects are written: whole, their metadata alone, or as rows of a table. */
+/** The response format: full objects, metadata only, or Table rows. */
 export type Form =
   | { readonly kind: 'object' }
   | { readonly kind: 'metadata' }
@@ -34,9 +34,9 @@ export function parseAccept(header: string | undefined): readonly MediaType[] {
 const jsonTypes = new Set(['application/json', 'application/*', '*/*'])
 
 /**
- * The first form of an Accept header that can be served. Lists want
- * `as=PartialObjectMetadataList`, watches and single objects `as=PartialObjectMetadata`.
- * @throws StatusError 406, or 400 for an `includeObject` that does not exist
+ * Picks the first supported format in an Accept header. Lists use `as=PartialObjectMetadataList`, while
+ * watches and single objects use `as=PartialObjectMetadata`.
+ * @throws StatusError 406 if none is supported, or 400 for an invalid `includeObject`
  */
 export function negotiateForm(
   accept: string | undefined,
@@ -102,7 +102,7 @@ function rowOf(
   }
 }
 
-/** An object on its own: the answer to a get, or the `object` of a watch event. */
+/** Formats the response to a GET, or the `object` of a watch event. */
 export function single(
   form: Form,
   resource: ServedResource,
@@ -126,7 +126,7 @@ export function single(
   }
 }
 
-/** An element of a list. Built-in kinds leave out what the list already says. */
+/** Formats a list item. Built-in kinds omit `apiVersion` and `kind`. */
 export function listed(form: Form, resource: ServedResource, object: KubeObject, now: number): object {
   switch (form.kind) {
     case 'object':

@@ -27,23 +27,23 @@ export interface HandlerContext {
   readonly catalog: Catalog
   readonly clock: Clock
   readonly bookmarkInterval: number
-  /** What `/version` answers. */
+  /** The `/version` response. */
   readonly versionAnswer: object
-  /** Says why writes are refused, in a sentence. */
+  /** The error message for rejected writes. */
   readonly readOnlyReason: string
-  /** The same of writes that are dry runs, where they are refused too. */
+  /** The error message for rejected dry runs. */
   readonly noDryRunReason: string
-  /** Answers writes, loaded when the first one comes; null where not even dry runs are taken. */
+  /** Lazily loads the write handler. Null if neither writes nor dry runs are supported. */
   readonly writes: (() => Promise<Writes>) | null
-  /** Whether writes are taken that are no dry runs. */
+  /** If false, only dry runs are accepted. */
   readonly takesWrites: boolean
-  /** Whom everybody is taken for. */
+  /** The identity of every client. */
   readonly user: Subject
-  /** Whether a dump holds a kind; null for what is a cluster of its own. */
+  /** Whether the snapshot includes a kind. Null if the server is not backed by a snapshot. */
   readonly holds: ((kind: StoredResource) => boolean) | null
-  /** Null: no container has a log. */
+  /** Null if no logs are available. */
   readonly logs: PodLogs | null
-  /** Open watches, so that they end with the server. */
+  /** Open watches, tracked so that they can be closed with the server. */
   readonly watches: Set<WatchStream>
 }
 
@@ -54,7 +54,10 @@ interface Exchange {
   readonly query: URLSearchParams
 }
 
-/** Answers one request. @throws StatusError for every answer that is a `Status` */
+/**
+ * Handles one request.
+ * @throws StatusError for errors that are sent as a `Status`
+ */
 export async function handle(
   context: HandlerContext,
   request: IncomingMessage,
@@ -166,10 +169,9 @@ async function sendResource(exchange: Exchange, route: ResourceRoute): Promise<v
   return sendObject(exchange, resource, route)
 }
 
-/** Subresources that lead to processes and ports. */
 const connections = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
-/** The one place where writes arrive. Reviews ask and change nothing; what is no dry run may be refused. */
+/** Handles all write methods, including reviews, which change nothing. */
 async function write(exchange: Exchange, resource: ServedResource, route: ResourceRoute): Promise<void> {
   const { context, request, response, query } = exchange
   const writes = await context.writes?.()
@@ -202,7 +204,10 @@ async function write(exchange: Exchange, resource: ServedResource, route: Resour
   sendJson(response, shown, answer.code, headers)
 }
 
-/** Options of a write; null for a method that writes nothing. @throws StatusError 400, 422 */
+/**
+ * Returns null for methods that are not writes.
+ * @throws StatusError 400 or 422
+ */
 async function writeOptions(
   method: string,
   query: URLSearchParams,
@@ -211,7 +216,7 @@ async function writeOptions(
   const { bodyOptions, queryOptions } = await import('./writes/index.ts')
   const kind = optionKinds.get(method)
   if (kind === undefined) return null
-  // Of a deletion the body counts alone, where there is one.
+  // If a DELETE has a body, its query parameters are ignored.
   return kind === 'DeleteOptions' && body.trim() !== ''
     ? bodyOptions(parseJson(body, 'invalid request options'))
     : queryOptions(query, kind)
@@ -249,7 +254,7 @@ async function sendObject(
   sendJson(response, single(form, resource, atVersion(object, resource), context.clock.now()))
 }
 
-/** Subresources that can be read: all but the scale show the object itself. */
+/** All of these except `scale` return the object itself. */
 const shownAt = new Set(['status', 'scale', 'ephemeralcontainers', 'resize', 'approval'])
 
 async function sendCollection(

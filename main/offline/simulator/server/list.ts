@@ -12,7 +12,7 @@ export interface ListRequest {
   readonly namespace: string
   readonly matches: Matches | null
   readonly query: URLSearchParams
-  /** Version of the store now. */
+  /** The store's current version. */
   readonly version: number
 }
 
@@ -20,11 +20,11 @@ export interface ListPage {
   readonly objects: readonly Stored[]
   readonly version: number
   readonly token: string
-  /** Objects after this page; null at the end and wherever selectors make it unknown. */
+  /** The number of objects after this page. Null on the last page or if a selector is used. */
   readonly remaining: number | null
 }
 
-/** Where a page ends: the version all pages of this list show, and the last key shown. */
+/** The content of a continue token: the list's version and the last key returned. */
 interface Place {
   readonly version: number
   readonly after: string
@@ -49,7 +49,7 @@ export function listPage(request: ListRequest): ListPage {
   }
 }
 
-/** Those that match, no more than one beyond the limit: nobody looks at the others. Limit 0 is none. */
+/** Stops after `limit + 1` matches, which is enough to detect another page. A limit of 0 means no limit. */
 function firstMatching(objects: readonly Stored[], matches: Matches, limit: number): readonly Stored[] {
   if (limit === 0) return objects.filter(stored => matches(unpacked(stored)))
   const found: Stored[] = []
@@ -88,7 +88,7 @@ function startOf({ collection, namespace, query, version }: ListRequest): ListSt
 }
 
 function resume({ collection, namespace, version }: ListRequest, place: Place): ListState {
-  // Version -1: the list goes on at today's version, as the answer to an expired token offers.
+  // Version -1 comes from an expired-token error, and continues the list at the current version.
   if (place.version < 0) return { objects: collection.stored(namespace), version }
   const objects = collection.storedAt(place.version, namespace)
   if (objects === null) throw continueExpired(writeToken({ version: -1, after: place.after }))
@@ -118,7 +118,7 @@ function readToken(token: string): Place | null {
   throw badRequest('invalid continue token: continue key is not valid')
 }
 
-/** The object in the version that was asked for: definitions here convert by name alone. */
+/** Converts a custom resource to the requested version by changing only its apiVersion. */
 export function atVersion(object: KubeObject, { group, version, isCustom }: ServedResource): KubeObject {
   const apiVersion = group === '' ? version : `${group}/${version}`
   return !isCustom || object.apiVersion === apiVersion ? object : { ...object, apiVersion }
@@ -126,7 +126,7 @@ export function atVersion(object: KubeObject, { group, version, isCustom }: Serv
 
 const pieceSize = 64 * 1024
 
-/** The JSON of a list in pieces, so that no list is too long for one string. */
+/** Serializes a list in chunks, to avoid the maximum string length. */
 export function* listPieces(
   form: Form,
   resource: ServedResource,
@@ -177,7 +177,7 @@ function listColumns(form: Form, { columns }: ServedResource): object {
   return form.kind === 'table' ? { columnDefinitions: columns } : {}
 }
 
-/** Kinds without a printer of their own (name and `Created At`): the server has null for no rows. */
+/** For kinds that use the default Table printer, the API server returns `rows: null` when empty. */
 function isDefaultTable({ columns }: ServedResource): boolean {
   return columns.some(({ name, type }) => name === 'Created At' && type === 'date')
 }

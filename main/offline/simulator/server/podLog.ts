@@ -5,29 +5,30 @@ import { quoteGo } from '#shared/text/index.ts'
 import { readCount, readFlag } from './query.ts'
 import { badRequest, StatusError } from './status.ts'
 
-/** What is asked of a container's log. */
 export interface LogRequest {
   readonly pod: KubeObject
   readonly container: string
   readonly isPrevious: boolean
-  /** Null: all there is. */
+  /** Null for all lines. */
   readonly tailLines: number | null
   /** Milliseconds since the epoch; null for no bound. */
   readonly since: number | null
   readonly hasTimes: boolean
   readonly follows: boolean
-  /** Aborts when nobody reads on. */
+  /** Aborted when the client disconnects. */
   readonly signal: AbortSignal
 }
 
-/** The logs of a server's pods. */
 export interface PodLogs {
-  /** Parts of the text, whole lines or not. @throws StatusError where there is none */
+  /**
+   * Yields chunks, which may split lines.
+   * @throws StatusError if there is no log
+   */
   read(request: LogRequest): AsyncIterable<string | Uint8Array>
 }
 
 /**
- * Answers `GET pods/log` as the real server does, its refusals in its words. Sources: kubernetes,
+ * Handles `GET pods/log` with the real server's error messages. Sources: kubernetes,
  * pkg/registry/core/pod/strategy.go and pkg/kubelet/kubelet_pods.go.
  */
 export async function sendPodLog(
@@ -55,7 +56,7 @@ export async function sendPodLog(
     signal: gone.signal,
   })
   const iterator = parts[Symbol.asyncIterator]()
-  // What refuses does so before its first part.
+  // Read the first chunk before sending headers, because the reader may throw.
   let next = await iterator.next()
   response.writeHead(200, { 'content-type': 'text/plain', date: new Date(now).toUTCString() })
   if (request.method === 'HEAD') response.end()
@@ -77,13 +78,13 @@ interface Bounds {
   readonly limitBytes: number | null
 }
 
-/** @throws StatusError 400 for what cannot be read, 422 for what goes not together */
+/** @throws StatusError 400 for malformed options, or 422 for invalid ones */
 function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bounds {
   const tailLines = readCount(query, 'tailLines')
   const limitBytes = readCount(query, 'limitBytes')
   const seconds = readCount(query, 'sinceSeconds')
   const written = query.get('sinceTime') ?? ''
-  // The API server hands the time on by the whole second.
+  // The API server truncates the time to whole seconds.
   const time = written === '' ? null : Math.floor(Date.parse(written) / 1000) * 1000
   if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(written)}: not an RFC 3339 time`)
   if (limitBytes === 0) throw invalid(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
@@ -121,7 +122,7 @@ function chosenContainer({ metadata, spec }: KubeObject, asked: string): string 
   throw badRequest(`container ${asked} is not valid for pod ${metadata.name}`)
 }
 
-/** Status of a container, of whatever sort it is. */
+/** Finds the status of a regular, init or ephemeral container. */
 export function containerStatusOf({ status }: KubeObject, container: string): Fields {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = fieldsOf(status)
   const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(list =>
@@ -130,7 +131,7 @@ export function containerStatusOf({ status }: KubeObject, container: string): Fi
   return all.find(({ name }) => name === container) ?? {}
 }
 
-/** @throws StatusError 400 for a container that has no log yet, or no run before this one */
+/** @throws StatusError 400 if the container has not started, or has no previous run when one is requested */
 function refuseUnbegun(pod: KubeObject, container: string, isPrevious: boolean): void {
   const status = containerStatusOf(pod, container)
   const { running, terminated, waiting } = fieldsOf(status.state)

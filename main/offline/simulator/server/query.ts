@@ -13,7 +13,10 @@ import { badRequest } from './status.ts'
 
 export type Matches = (object: KubeObject) => boolean
 
-/** What a request's selectors let through; null when it has none. @throws StatusError 400 */
+/**
+ * Builds a predicate from the label and field selectors, or returns null if there are none.
+ * @throws StatusError 400
+ */
 export function readSelectors(query: URLSearchParams, resource: ServedResource): Matches | null {
   const labels = readLabels(query.get('labelSelector') ?? '')
   const fields = readFields(query.get('fieldSelector') ?? '', resource)
@@ -40,7 +43,7 @@ function readFields(text: string, resource: ServedResource): FieldSelector {
   return parsed.selector
 }
 
-/** Fields whose selector name is not their path, and those that are never empty. */
+/** Handles fields whose selector name differs from their path, and booleans that default to false. */
 function selectableText(resource: ServedResource, object: KubeObject, field: string): string {
   if (resource.group === '' && resource.resource === 'events') {
     if (field === 'source') return fieldText(object, 'source.component')
@@ -52,7 +55,10 @@ function selectableText(resource: ServedResource, object: KubeObject, field: str
   return field === 'status.successful' ? fieldText(object, 'status.succeeded') : ''
 }
 
-/** A whole number of a query, or null when it is absent. @throws StatusError 400 */
+/**
+ * Reads a non-negative integer parameter, or returns null if it is absent.
+ * @throws StatusError 400
+ */
 export function readCount(query: URLSearchParams, name: string): number | null {
   const value = query.get(name)
   if (value === null || value === '') return null
@@ -61,7 +67,10 @@ export function readCount(query: URLSearchParams, name: string): number | null {
   return Number(value)
 }
 
-/** The asked resourceVersion; null for none. @throws StatusError 400 */
+/**
+ * Reads the `resourceVersion` parameter, or returns null if it is absent.
+ * @throws StatusError 400
+ */
 export function readVersion(query: URLSearchParams): number | null {
   const value = query.get('resourceVersion')
   if (value === null || value === '') return null

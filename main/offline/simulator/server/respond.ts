@@ -5,7 +5,7 @@ import type { OpenApiDocument } from '../catalog/openapi.ts'
 import type { StatusError } from './status.ts'
 import { warningHeaders } from './warnings.ts'
 
-/** Smaller answers go uncompressed: the real server's threshold. */
+/** The real API server's compression threshold. */
 const gzipFrom = 128 * 1024
 
 function acceptsGzip(request: IncomingMessage): boolean {
@@ -37,15 +37,11 @@ export function sendStatus(response: ServerResponse, { status, warnings }: Statu
   sendJson(response, status, status.code, warningsOf(warnings))
 }
 
-/** The headers that carry warnings; none without. */
 export function warningsOf(warnings: readonly string[]): Readonly<Record<string, readonly string[]>> {
   return warnings.length === 0 ? {} : { warning: warningHeaders(warnings) }
 }
 
-/**
- * Sends text piece by piece, as fast as the receiver takes it, compressed when it is large and
- * the receiver reads gzip.
- */
+/** Streams chunks with backpressure. Uses gzip if the response is large and the client accepts it. */
 export async function sendPieces(
   request: IncomingMessage,
   response: ServerResponse,
@@ -72,13 +68,13 @@ export async function sendPieces(
   while (next.done !== true && !response.destroyed) {
     if (!sink.write(next.value)) await drained(sink, response)
     next = pieces.next()
-    // Lists of many objects take a while: other requests get their turn in between.
+    // Yield so that a large list does not block other requests.
     await new Promise(setImmediate)
   }
   sink.end()
 }
 
-/** Waits until `sink` takes more, or until the receiver is gone. */
+/** Also returns if the client disconnects. */
 async function drained(sink: NodeJS.EventEmitter, response: ServerResponse): Promise<void> {
   const abort = new AbortController()
   const stop = (): void => abort.abort()
