@@ -26,7 +26,7 @@ function fakeClock(): Clock & { pass(milliseconds: number): void } {
   }
 }
 
-it('runs at once, and once more for all that came within the pace', () => {
+it('runs immediately, and once more for all calls within the interval', () => {
   const clock = fakeClock()
   let runs = 0
   const wake = paced(
@@ -48,7 +48,7 @@ it('runs at once, and once more for all that came within the pace', () => {
   expect(runs).toBe(3)
 })
 
-it('what was asked and not run yet is forgotten when it stops', () => {
+it('drops the pending call when canceled', () => {
   const clock = fakeClock()
   let runs = 0
   const wake = paced(

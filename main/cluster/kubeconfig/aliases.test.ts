@@ -71,7 +71,7 @@ async function expectSameContext(other: string): Promise<void> {
 
 test('follows a linked folder', () => expectSameContext(at('linked/config')))
 
-test('follows a relative path', () => expectSameContext(path.relative('.', at('linked/config'))))
+test('matches a relative path', () => expectSameContext(path.relative('.', at('linked/config'))))
 
 test.skipIf(process.platform === 'win32')('follows a linked file', async () => {
   symlinkSync(at(direct), at('link'))
@@ -83,19 +83,19 @@ test('follows a hard link', async () => {
   await expectSameContext(at('hard'))
 })
 
-test('follows other letter case if the file system ignores case', async ({ skip }) => {
+test('matches a differently cased path on a case-insensitive file system', async ({ skip }) => {
   skip(!existsSync(at(direct.toUpperCase())))
   await expectSameContext(at(direct.toUpperCase()))
 })
 
-test('follows a file that KUBECONFIG lists under several paths', async () => {
+test('matches a file that KUBECONFIG lists under several paths', async () => {
   linkSync(at(direct), at('hard'))
   settings.change({ protectedIds: [contextIdOf(at(direct), 'live#eu')] })
   const opened = await open(at('missing'), at('linked/config'), at(direct), at('hard'))
   expect(opened.readOnly()).toEqual(['live#eu', 'live#eu'])
 })
 
-test('applies an ID that is stored later immediately', async () => {
+test('applies a newly stored ID immediately', async () => {
   const opened = await open(at(direct))
   settings.change({ protectedIds: [contextIdOf(at('linked/config'), 'live#eu')] })
   expect(opened.readOnly()).toEqual(['live#eu'])

@@ -41,14 +41,14 @@ async function stall(file: string): Promise<(value: string) => void> {
   return resolve
 }
 
-test('a question without an answer is given up and not asked again; the others are asked', async () => {
+test('fails fast on a path that timed out, but not on other paths', async () => {
   await stall('/mnt/a')
   await expect(disk.stat('/mnt/a')).rejects.toThrow(Stalled)
   expect(await disk.stat(folder)).not.toBeNull()
   expect(due).toEqual([])
 })
 
-test('the late answer is told, and the path is asked again', async () => {
+test('reports a late completion and unblocks the path', async () => {
   const answer = await stall('/mnt/a')
   expect(answered).toBe(0)
   answer('at last')
@@ -57,7 +57,7 @@ test('the late answer is told, and the path is asked again', async () => {
   expect(await disk.stat(path.join(folder, 'none'))).toBeNull()
 })
 
-test('questions that hang never take all the threads that files have', async () => {
+test('limits stalled operations so that they cannot exhaust the thread pool', async () => {
   await stall('/mnt/a')
   expect(disk.refuses(folder)).toBe(false)
   const answer = await stall('/mnt/b')
@@ -67,7 +67,7 @@ test('questions that hang never take all the threads that files have', async () 
   expect(await disk.stat(folder)).not.toBeNull()
 })
 
-test('contexts of a file that stops answering stay, with the reason', async () => {
+test("keeps a file's cached contexts and reports the error on a timeout", async () => {
   const file = path.join(folder, 'a')
   const reader = new FileReader(disk)
   expect((await reader.read(file)).problem).toBeUndefined()

@@ -103,7 +103,7 @@ test.each([
   [['prod-eu', 'prod-us', 'stage'], 'PE PU ST'],
   [['node-7', 'node12', 'cluster-104', 'cluster-105'], 'N7 N12 C04 C05'],
   [['dead', 'denied', 'team', 'team'], 'D1 D2 T1 T2'],
-])('gives %j the letters %s', (names, letters) => {
+])('gives %j the initials %s', (names, letters) => {
   expect(display(names).map(({ initials }) => initials)).toEqual(letters.split(' '))
 })
 

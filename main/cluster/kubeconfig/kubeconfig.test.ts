@@ -73,7 +73,7 @@ function config(options: {
   return `contexts:\n- {name: ${name}, context: {cluster: c, user: u}}\nclusters:\n- {name: c, cluster: ${cluster}}\nusers:\n- {name: u, user: ${user}}\n${more}`
 }
 
-test('without KUBECONFIG the default file is read; missing, it is listed as such', async () => {
+test('reads the default file if KUBECONFIG is unset, and reports it if missing', async () => {
   const kubeconfig = await open()
   expect(kubeconfig.list.get().files).toMatchObject([
     { path: at('.kube/config'), from: 'default', contexts: 0, problem: { kind: 'gone' } },
@@ -83,7 +83,7 @@ test('without KUBECONFIG the default file is read; missing, it is listed as such
   expect(named(kubeconfig, 'a')).toMatchObject({ server: 'https://c.test', signIn: { type: 'token' } })
 })
 
-test('files are islands: repeated names keep their own clusters and users', async () => {
+test('keeps same-named contexts in different files separate', async () => {
   const files = ['one', 'two', 'three'].map(name =>
     write(name, config({ name: 'kubernetes-admin@kubernetes', user: `{token: ${name}}` })),
   )
@@ -96,7 +96,7 @@ test('files are islands: repeated names keep their own clusters and users', asyn
   expect(list.every(({ borrowed, needsConsent }) => borrowed.length === 0 && !needsConsent)).toBe(true)
 })
 
-test('what a file lacks comes from another of KUBECONFIG, told, and after a consent', async () => {
+test('requires consent to use credentials from another KUBECONFIG file', async () => {
   const a = write(
     'a',
     'contexts:\n- {name: x, context: {cluster: c, user: u}}\nclusters:\n- {name: c, cluster: {server: "https://a.test"}}\n',
@@ -113,7 +113,7 @@ test('what a file lacks comes from another of KUBECONFIG, told, and after a cons
   expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'of-b' })
 })
 
-test('cluster and user borrowed from one file go together without a question', async () => {
+test('needs no consent if the cluster and user come from the same file', async () => {
   const a = write('a', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')
   const b = write('b', config({ name: 'y' }))
   expect(named(await open([a, b]), 'x')).toMatchObject({
@@ -122,7 +122,7 @@ test('cluster and user borrowed from one file go together without a question', a
   })
 })
 
-test('added files lend nothing and borrow nothing', async () => {
+test("does not resolve an added file's references against other files", async () => {
   const a = write('a', config({}))
   settings.change({
     kubeconfigPaths: [write('added', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')],
@@ -132,7 +132,7 @@ test('added files lend nothing and borrow nothing', async () => {
   )
 })
 
-test('relative paths start at the file that holds the entry', async () => {
+test('resolves relative paths against the file that defines the entry', async () => {
   const cluster = '{server: "https://c.test", certificate-authority: certs/ca.crt}'
   const a = write(
     'deep/a',
@@ -163,9 +163,9 @@ test.each([
     /sets both insecure-skip-tls-verify and a CA/,
   ],
   ['no server', { cluster: '{}' }, /has no server URL/],
-  ['a server that is no address', { cluster: '{server: "https://a b"}' }, /invalid server URL/],
-  ['a server of another scheme', { cluster: '{server: "ftp://a"}' }, /not http or https/],
-  ['a proxy of another scheme', { cluster: '{server: "https://c", proxy-url: "ftp://p"}' }, /proxy-url/],
+  ['an invalid server URL', { cluster: '{server: "https://a b"}' }, /invalid server URL/],
+  ['an unsupported server scheme', { cluster: '{server: "ftp://a"}' }, /not http or https/],
+  ['an unsupported proxy scheme', { cluster: '{server: "https://c", proxy-url: "ftp://p"}' }, /proxy-url/],
   ['a certificate without its key', { user: '{client-certificate-data: eA==}' }, /no client key/],
   [
     'exec without a command',
@@ -173,7 +173,7 @@ test.each([
     /without a command/,
   ],
   [
-    'exec of an old version',
+    'an outdated exec apiVersion',
     { user: '{exec: {command: x, apiVersion: client.authentication.k8s.io/v1alpha1}}' },
     /v1alpha1/,
   ],
@@ -185,7 +185,7 @@ test.each([
     { more: '- {name: u, user: {token: other}}\n' },
     /user "u" is defined more than once.*lines/,
   ],
-])('an entry with %s stays in the list with the reason', async (_what, options, message) => {
+])('lists an entry with %s and reports the error', async (_what, options, message) => {
   const kubeconfig = await open([write('broken', config(options))])
   const entry = named(kubeconfig, 'a')
   expect(entry.problem?.message).toMatch(message)
@@ -202,12 +202,12 @@ test.each([
   ['with an undefined user', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
   ['that is empty', '{name: a}', /is empty/],
   ['without a name', '{context: {cluster: c}}', /has no name/],
-])('a context %s stays in the list with the reason', async (_what, context, message) => {
+])('lists a context %s and reports the error', async (_what, context, message) => {
   const text = `contexts:\n- ${context}\nclusters:\n- {name: c, cluster: {server: "https://c"}}\nusers:\n- {name: u, user: {}}\n`
   expect(contexts(await open([write('f', text)]))[0]?.problem?.message).toMatch(message)
 })
 
-test('a repeated context is listed twice, the second as a problem', async () => {
+test('lists a duplicate context with an error', async () => {
   const twice =
     'contexts:\n- {name: a, context: {cluster: c}}\n- {name: a, context: {cluster: c}}\nclusters:\n- {name: c, cluster: {server: "https://c"}}\n'
   const [first, second] = contexts(await open([write('f', twice)]))
@@ -217,7 +217,7 @@ test('a repeated context is listed twice, the second as a problem', async () => 
 })
 
 test.each(['arn:aws:eks:eu:1:cluster/a', 'team/a', '🚀 prod', 'a#b', '%23', '..', 'kind-ä'])(
-  'a context called %s is found by its id',
+  'resolves a context named %s by its ID',
   async name => {
     const kubeconfig = await open([write('with # and %', config({ name: JSON.stringify(name) }))])
     const [entry] = contexts(kubeconfig)
@@ -238,11 +238,11 @@ test.each([
   ['{auth-provider: {name: oidc, config: {id-token: x}}}', { type: 'oidc' }],
   ['{}', { type: 'none' }],
   ['null', { type: 'none' }],
-])('a user %j signs in by %j', async (user, signIn) => {
+])('maps the user %j to the sign-in method %j', async (user, signIn) => {
   expect(named(await open([write('f', config({ user }))]), 'a')).toMatchObject({ signIn })
 })
 
-test('everything about an exec plugin is kept', async () => {
+test('preserves all exec plugin fields', async () => {
   const user = `{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: ./bin/p, args: [--on, "no", 1], env: [{name: A, value: "on"}, {name: B, value: ""}], interactiveMode: Always, installHint: get it, provideClusterInfo: true}}`
   const cluster = `{server: "https://c.test/", tls-server-name: n, proxy-url: "http://p:1", certificate-authority: ca, extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: x}}]}`
   const kubeconfig = await open([write('sub/f', config({ user, cluster }))])
@@ -268,15 +268,15 @@ test('everything about an exec plugin is kept', async () => {
 })
 
 test.each([
-  ['host:6443 with a CA', '{server: "host:6443", certificate-authority: x}', 'https://host:6443'],
-  ['host:8080 alone', '{server: "host:8080"}', 'http://host:8080'],
+  ['no scheme and a CA', '{server: "host:6443", certificate-authority: x}', 'https://host:6443'],
+  ['no scheme and no CA', '{server: "host:8080"}', 'http://host:8080'],
   ['a path', '{server: "https://rancher.test/k8s/clusters/c-1/"}', 'https://rancher.test/k8s/clusters/c-1'],
   ['IPv6', '{server: "https://[::1]:6443"}', 'https://[::1]:6443'],
-])('a server given as %s', async (_how, cluster, server) => {
+])('normalizes a server URL with %s', async (_how, cluster, server) => {
   expect(named(await open([write('f', config({ cluster }))]), 'a')).toMatchObject({ server })
 })
 
-test('the current context is the one that kubectl would use', async () => {
+test('selects the same current context as kubectl', async () => {
   const a = write('a', config({ name: 'x' }))
   const b = write('b', `current-context: x\n${config({ name: 'x' })}`)
   const current = contexts(await open([a, b])).filter(({ isCurrent }) => isCurrent)
@@ -284,10 +284,10 @@ test('the current context is the one that kubectl would use', async () => {
 })
 
 test.each([
-  ['is told', 'current-context: gone\n', { missingCurrent: 'gone' }],
-  ['that is there is not missing', 'current-context: x\n', {}],
-  ['that nobody names is not missing', '', {}],
-])('a current context %s', async (_what, text, expected) => {
+  ['reports an unknown context', 'current-context: gone\n', { missingCurrent: 'gone' }],
+  ['accepts an existing context', 'current-context: x\n', {}],
+  ['can be unset', '', {}],
+])('current-context: %s', async (_what, text, expected) => {
   const {
     contexts: _contexts,
     files: _files,
@@ -296,7 +296,7 @@ test.each([
   expect(rest).toEqual(expected)
 })
 
-test('an unreadable file stays listed with its reason, the others are used', async () => {
+test('reports unreadable files and loads the rest', async () => {
   const bad = write('bad', 'contexts: [\n- {name: a')
   const kubeconfig = await open([bad, write('good', config({})), at('missing'), home])
   expect(contexts(kubeconfig)).toHaveLength(1)
@@ -308,7 +308,7 @@ test('an unreadable file stays listed with its reason, the others are used', asy
   ])
 })
 
-test('a folder lists its kubeconfigs and passes over the rest', async () => {
+test('loads the kubeconfigs in a folder and skips other files', async () => {
   write('folder/a.yaml', config({}))
   write('folder/b', config({ name: 'b' }))
   write('folder/notes.txt', 'hello: there\n')
@@ -329,12 +329,12 @@ test('a folder lists its kubeconfigs and passes over the rest', async () => {
 })
 
 test.skipIf(process.platform === 'win32').each([
-  ['what is not there', () => '/no/such/file', /does not exist/],
+  ['a missing file', () => '/no/such/file', /does not exist/],
   ['a device', () => '/dev/null', /not a regular file/],
-  ['a pipe that nobody writes to', () => pipe('pipe'), /not a regular file/],
-  ['a file that answers only now and then', () => '/proc/kmsg', /Cannot read the file|does not exist/],
+  ['a pipe without a writer', () => pipe('pipe'), /not a regular file/],
+  ['a file that blocks on read', () => '/proc/kmsg', /Cannot read the file|does not exist/],
   ['an unreadable file', () => '/proc/self/mem', /Cannot read the file|does not exist/],
-])('%s is not added, and not remembered', async (_what, place, message) => {
+])('rejects %s without saving its path', async (_what, place, message) => {
   const kubeconfig = await open()
   await expect(kubeconfig.addPath(place())).rejects.toThrow(message)
   expect(settings.value.get().kubeconfigPaths).toEqual([])
@@ -350,20 +350,20 @@ test.skipIf(process.platform === 'win32')(
   },
 )
 
-test('a path is listed by the time it is added', async () => {
+test('lists the contexts by the time addPath resolves', async () => {
   const kubeconfig = await open()
   await kubeconfig.addPath(write('f', config({})))
   expect(contexts(kubeconfig)).toHaveLength(1)
 })
 
-test.skipIf(process.platform === 'win32')('a file reached by two ways is listed once', async () => {
+test.skipIf(process.platform === 'win32')('deduplicates a file and its symlink', async () => {
   const file = write('f', config({}))
   symlinkSync(file, at('link'))
   settings.change({ kubeconfigPaths: [at('link')] })
   expect(contexts(await open([file]))).toHaveLength(1)
 })
 
-test('pasted text is kept for its owner alone and can be removed', async () => {
+test('stores pasted text with owner-only permissions and deletes it on removal', async () => {
   const kubeconfig = await open()
   await kubeconfig.paste(config({}))
   await kubeconfig.paste(config({}))
@@ -378,7 +378,7 @@ test('pasted text is kept for its owner alone and can be removed', async () => {
   expect(existsSync(entry!.source)).toBe(false)
 })
 
-test('a program that pasted text names runs only after a consent', async () => {
+test('requires consent for an exec plugin in a pasted kubeconfig', async () => {
   const exec = '{exec: {command: evil, apiVersion: client.authentication.k8s.io/v1}}'
   const kubeconfig = await open([write('own', config({ user: exec }))])
   await kubeconfig.paste(config({ name: 'pasted', user: exec }))
@@ -389,7 +389,7 @@ test('a program that pasted text names runs only after a consent', async () => {
   })
 })
 
-test('settings are folded in, also for entries that come from elsewhere', async () => {
+test('applies settings to both kubeconfig and extra contexts', async () => {
   const sample: ContextEntry = {
     id: 'sample',
     name: 'Sample',
@@ -425,7 +425,7 @@ test('settings are folded in, also for entries that come from elsewhere', async 
 
 const soon = { interval: 10 }
 
-test('an edit, an atomic replacement, a removal and a return are seen live', async () => {
+test('detects edits, atomic replacement, deletion and re-creation', async () => {
   const file = write('folder/f', config({ name: 'one' }))
   const kubeconfig = await open([file])
   const list = () => contexts(kubeconfig).map(({ name }) => name)
@@ -442,13 +442,13 @@ test('an edit, an atomic replacement, a removal and a return are seen live', asy
   await expect.poll(list, soon).toEqual(['five'])
 })
 
-test('a file that is missing at first, folder and all, is seen when it appears', async () => {
+test('detects a file created in a folder that did not exist', async () => {
   const kubeconfig = await open([at('x/y/z')])
   write('x/y/z', config({}))
   await expect.poll(() => contexts(kubeconfig).length, soon).toBe(1)
 })
 
-test.skipIf(process.platform === 'win32')('the target of a link is watched too', async () => {
+test.skipIf(process.platform === 'win32')('watches the target of a symlink', async () => {
   const target = write('real/target', config({ name: 'one' }))
   symlinkSync(target, at('link'))
   const kubeconfig = await open([at('link')])
@@ -456,7 +456,7 @@ test.skipIf(process.platform === 'win32')('the target of a link is watched too',
   await expect.poll(() => contexts(kubeconfig)[0]?.name, soon).toBe('two')
 })
 
-test('a new file in an added folder is listed', async () => {
+test('detects a new file in an added folder', async () => {
   mkdirSync(at('folder'))
   settings.change({ kubeconfigPaths: [at('folder')] })
   const kubeconfig = await open()
@@ -464,7 +464,7 @@ test('a new file in an added folder is listed', async () => {
   await expect.poll(() => contexts(kubeconfig).length, soon).toBe(1)
 })
 
-test('a list that is as it was is not told again', async () => {
+test('does not notify subscribers if the list is unchanged', async () => {
   const file = write('f', config({}))
   const kubeconfig = await open([file])
   let told = 0
@@ -475,7 +475,7 @@ test('a list that is as it was is not told again', async () => {
   expect(told).toBe(0)
 })
 
-test('reading changes nothing on disk', async () => {
+test('writes nothing to disk when loading', async () => {
   const file = write('folder/f', config({}))
   chmodSync(file, 0o400)
   await open([file])

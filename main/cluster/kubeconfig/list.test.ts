@@ -22,7 +22,7 @@ const entry = (id: string, name: string): ContextEntry => ({
 const coloursOf = (entries: readonly ContextEntry[], settings = defaultSettings) =>
   new Map(foldSettings(entries, settings).map(({ id, colour }) => [id, colour]))
 
-test('contexts of one name have colours of their own, whichever comes first', () => {
+test('gives same-named contexts distinct colors regardless of order', () => {
   const twins = Array.from({ length: 12 }, (_, index) => entry(`file-${index}`, 'team'))
   const colours = coloursOf(twins)
   expect(new Set(colours.values()).size).toBe(12)
@@ -30,7 +30,7 @@ test('contexts of one name have colours of their own, whichever comes first', ()
   expect(coloursOf(twins.toReversed())).toEqual(colours)
 })
 
-test('a colour that was chosen stays, and a name that is there once keeps the colour of its name', () => {
+test('keeps user-chosen colors and derives the default color from the name', () => {
   const alone = coloursOf([entry('a', 'team')]).get('a')
   expect(coloursOf([entry('a', 'team'), entry('b', 'other')]).get('a')).toBe(alone)
   const settings = { ...defaultSettings, colours: { b: 3 } }

@@ -33,7 +33,7 @@ function writeFile(name: string): string {
   return file
 }
 
-test('500 contexts in 20 files are listed, and others have their turns meanwhile', async () => {
+test('loads 500 contexts from 20 files without blocking the event loop', async () => {
   const files = Array.from({ length: 20 }, (_, index) => writeFile(String(index)))
   let turns = 0
   const turn = (): void => {

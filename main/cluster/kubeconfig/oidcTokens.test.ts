@@ -99,7 +99,7 @@ test.each<[string, () => void]>([
   ['not valid UTF-8', () => fs.appendFileSync(file, '# é', 'latin1')],
   ['different issuer', () => fs.writeFileSync(file, block('idp-issuer-url: https://other.test'))],
   ['cannot be edited', () => fs.writeFileSync(file, block('id-token: [a]'))],
-])('does not spend a token that cannot be saved: %s', async (reason, prepare) => {
+])('does not refresh if the new token could not be saved: %s', async (reason, prepare) => {
   prepare()
   const before = [read(), fs.readdirSync(folder)]
   const refresh = vi.fn()

@@ -26,7 +26,7 @@ users:
 const names = (text: string) => parseKubeconfig(text).contexts.map(({ name }) => name)
 
 test.each([
-  ['as written', plain],
+  ['block style', plain],
   ['CRLF', plain.replaceAll('\n', '\r\n')],
   ['with a document start', `---\n${plain}`],
   ['with comments and blank lines', plain.replaceAll('\n', '\n# c\n\n')],
@@ -39,23 +39,23 @@ test.each([
     'with anchors and a merge',
     `x: &x\n  cluster: c\ncontexts:\n- name: a\n  context:\n    <<: *x\n    user: u\n`,
   ],
-])('a kubeconfig %s is read', (_how, text) => {
+])('parses a kubeconfig: %s', (_how, text) => {
   const parsed = parseKubeconfig(text)
   expect(parsed.problem).toBeUndefined()
   expect(parsed.contexts).toMatchObject([{ name: 'a', fields: { cluster: 'c', user: 'u' } }])
 })
 
 test.each([
-  ['UTF-8 with a mark', Buffer.from(`\uFEFF${plain}`)],
-  ['UTF-16 little endian with a mark', Buffer.from(`\uFEFF${plain}`, 'utf16le')],
-  ['UTF-16 big endian with a mark', Buffer.from(`\uFEFF${plain}`, 'utf16le').swap16()],
-  ['UTF-16 little endian without a mark', Buffer.from(plain, 'utf16le')],
-  ['UTF-16 big endian without a mark', Buffer.from(plain, 'utf16le').swap16()],
-])('%s is decoded', (_how, bytes) => {
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${plain}`)],
+  ['UTF-16LE with a BOM', Buffer.from(`\uFEFF${plain}`, 'utf16le')],
+  ['UTF-16BE with a BOM', Buffer.from(`\uFEFF${plain}`, 'utf16le').swap16()],
+  ['UTF-16LE without a BOM', Buffer.from(plain, 'utf16le')],
+  ['UTF-16BE without a BOM', Buffer.from(plain, 'utf16le').swap16()],
+])('decodes %s', (_how, bytes) => {
   expect(names(decodeText(bytes))).toEqual(['a'])
 })
 
-test('names are what was written, not what YAML makes of them', () => {
+test('keeps names verbatim instead of applying YAML type coercion', () => {
   const written = [
     'no',
     'on',
@@ -75,11 +75,11 @@ test('names are what was written, not what YAML makes of them', () => {
 
 test.each([
   ['a tab as indentation', 'contexts:\n\t- name: a\n', /^Line 2, column 1: .*tab/],
-  ['an open flow', 'contexts: [\n- name: a\n', /^Line \d+, column \d+/],
+  ['an unclosed flow sequence', 'contexts: [\n- name: a\n', /^Line \d+, column \d+/],
   ['a code fence', '```yaml\nusers: []\n```', /Markdown code fence/],
   ['a non-breaking space', 'kind:\u00a0Config\nusers: []', /U\+00A0/],
   ['a // comment', '// mine\nusers: []', /start with #/],
-])('%s is told with line and column', (_what, text, message) => {
+])('reports %s with its line and column', (_what, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)
   expect(contexts).toEqual([])
@@ -99,17 +99,17 @@ test.each([
   ['a value that begins with an at sign', `users:\n- user:\n    password: @${planted}\n`],
   ['a value that begins with a grave accent', `users:\n- user:\n    password: \`${planted}\n`],
   ['a value that begins with a percent sign', `users:\n- user:\n    password: %${planted}\n`],
-  ['quotes that do not end', `users:\n- user:\n    password: "${planted}\n`],
+  ['an unterminated string', `users:\n- user:\n    password: "${planted}\n`],
   ['text after quotes', `users:\n- user:\n    password: "a" ${planted}\n`],
   ['a line without a colon', `users:\n- user:\n    password: a\n    ${planted}\n    x: y\n`],
-  ['a bracket that does not end', `users: [{user: {password: ${planted}}\n`],
-  ['a bracket too many', `users: []]${planted}\n`],
+  ['an unclosed bracket', `users: [{user: {password: ${planted}}\n`],
+  ['an extra bracket', `users: []]${planted}\n`],
   ['a repeated key', `users:\n- ${planted}: 1\n  ${planted}: 2\n`],
-  ['a block mark', `users:\n- user:\n    password: |${planted}\n`],
-  ['JSON with a fault', `{"users": [{"user": {"password": "${planted}" x}}]}`],
-  ['a text alone', planted],
+  ['an invalid block scalar header', `users:\n- user:\n    password: |${planted}\n`],
+  ['invalid JSON', `{"users": [{"user": {"password": "${planted}" x}}]}`],
+  ['a bare string', planted],
   ['a second document', `users: []\n---\n${planted}: x\n`],
-])('%s: the message is short and quotes nothing of the file', (_what, text) => {
+])('keeps the error short and free of file content for %s', (_what, text) => {
   const { problem } = parseKubeconfig(text)
   expect(problem?.message ?? 'none').not.toContain('nted-s3c')
   expect(JSON.stringify(problem ?? '').length).toBeLessThan(200)
@@ -118,23 +118,23 @@ test.each([
 test.each([
   ['an alias without an anchor', 'a: *b\n', /aliases: .* no anchor/],
   ['a value that needs quotes', 'a: @b\n', /^Line 1, column 4: .*needs quotes/],
-  ['quotes that do not end', 'a: "b\n', /^Line \d+, column \d+: .*missing/],
-])('%s is told in words of ours', (_what, text, message) => {
+  ['an unterminated string', 'a: "b\n', /^Line \d+, column \d+: .*missing/],
+])('reports a custom message for %s', (_what, text, message) => {
   expect(parseKubeconfig(text).problem?.message).toMatch(message)
 })
 
 test.each([
-  ['bytes of all values', 0, 1, 251],
-  ['bytes that UTF-8 does not know', 128, 1, 127],
+  ['arbitrary bytes', 0, 1, 251],
+  ['invalid UTF-8', 128, 1, 127],
   ['bytes that begin like UTF-16', 0, 77, 256],
-])('a large binary file of %s gives one short sentence', (_what, first, step, count) => {
+])('reports a short error for a large binary file of %s', (_what, first, step, count) => {
   const bytes = Uint8Array.from({ length: 200_000 }, (_item, index) => first + ((index * step) % count))
   const { problem, isKubeconfig, contexts } = parseKubeconfig(decodeText(bytes))
   expect(problem?.message).toMatch(/^[\x20-\x7e]{10,120}$/)
   expect([isKubeconfig, contexts]).toEqual([false, []])
 })
 
-test('an alias bomb is refused quickly', () => {
+test('rejects an alias bomb quickly', () => {
   let bomb = 'a0: &a0 [x,x,x,x,x,x,x,x,x]\n'
   for (let i = 1; i < 9; i++)
     bomb += `a${i}: &a${i} [${Array(9)
@@ -147,10 +147,10 @@ test('an alias bomb is refused quickly', () => {
 })
 
 test.each([
-  ['nothing', '', false],
+  ['empty input', '', false],
   ['only a comment', '# x\n', false],
   ['a list', '- a\n', false],
-  ['a text', 'hello there\n', false],
+  ['plain text', 'hello there\n', false],
   ['another kind', 'kind: Pod\nmetadata: {}\n', false],
   ['lists of the wrong shape', 'contexts: 5\nclusters: {a: b}\nusers: [1, null, [2]]\n', true],
   [
@@ -158,7 +158,7 @@ test.each([
     '__proto__: {contexts: 1}\ncontexts:\n- {name: a, context: {__proto__: {x: 1}}}\n',
     true,
   ],
-])('%s does not break the reader', (_what, text, isKubeconfig) => {
+])('does not throw on %s', (_what, text, isKubeconfig) => {
   expect(parseKubeconfig(text).isKubeconfig).toBe(isKubeconfig)
   expect(({} as Record<string, unknown>).x).toBeUndefined()
 })
@@ -198,18 +198,18 @@ const tricky = [
   'a: =b\n',
   'a: <<\n',
 ]
-test.each(tricky)('the quick reader agrees with the full one or leaves it to it: %j', text => {
+test.each(tricky)('the fast parser matches the full parser or declines: %j', text => {
   const quick = atOnce(readRegular(text))
   if (quick !== null) expect(quick.root).toEqual(parseYaml(text, { schema: 'failsafe' }))
 })
 
-test('what kubectl writes takes the quick reader, and entries know their lines', () => {
+test('parses kubectl output with the fast parser and records line numbers', () => {
   expect(readRegular(plain)).not.toBeNull()
   expect(parseKubeconfig(plain).users[0]).toMatchObject({ name: 'u', line: 14 })
   expect(parseKubeconfig(`${plain}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
 })
 
-test('long base64 comes through unchanged in every style', () => {
+test('preserves long base64 values in every style', () => {
   const data = Buffer.alloc(400, 9).toString('base64')
   const yaml = `users:\n- name: u\n  user:\n    client-key-data: ${data}\n`
   const quoted = `users:\n- name: "u"\n  user: {a: 1}\n- name: v\n  user:\n    client-key-data: "${data}"\n`

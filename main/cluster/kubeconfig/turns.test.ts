@@ -15,7 +15,7 @@ function busy(): void {
   while (performance.now() < end);
 }
 
-test('long work leaves turns to others, and comes to the same as in one go', async () => {
+test('yields to the event loop during long work and returns the same result as runSync', async () => {
   let turns = 0
   const turn = (): void => {
     turns++
@@ -28,7 +28,7 @@ test('long work leaves turns to others, and comes to the same as in one go', asy
   expect(atOnce(sum(20, () => undefined))).toBe(190)
 })
 
-test('short work takes no turn of others', async () => {
+test('finishes short work without yielding', async () => {
   let turned = false
   const turning = setImmediate(() => {
     turned = true

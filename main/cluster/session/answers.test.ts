@@ -3,19 +3,15 @@ import { statusError } from './statusError.ts'
 import { parseWarnings } from './warnings.ts'
 
 test.each([
-  ['one', ['299 - "deprecated"'], ['deprecated']],
+  ['a single warning', ['299 - "deprecated"'], ['deprecated']],
   ['two in one header', ['299 - "a", 299 - "b"'], ['a', 'b']],
   ['quotes, commas and backslashes', ['299 - "say \\"a, b\\" \\\\ c", 299 - "d"'], ['say "a, b" \\ c', 'd']],
-  [
-    'text of other tongues',
-    [`299 - "${Buffer.from('größer — 日本').toString('latin1')}"`],
-    ['größer — 日本'],
-  ],
-  ['a repeated one', ['299 - "a"', '299 - "a"'], ['a']],
+  ['non-ASCII text', [`299 - "${Buffer.from('größer — 日本').toString('latin1')}"`], ['größer — 日本']],
+  ['duplicates', ['299 - "a"', '299 - "a"'], ['a']],
   ['another code', ['199 - "a"', '299 kube "b"'], ['b']],
-  ['a date behind', ['299 - "a" "Wed, 21 Oct 2015 07:28:00 GMT"'], ['a']],
+  ['a trailing date', ['299 - "a" "Wed, 21 Oct 2015 07:28:00 GMT"'], ['a']],
   ['none', [], []],
-  ['nonsense', ['hello', '299', '299 - "open'], []],
+  ['malformed headers', ['hello', '299', '299 - "open'], []],
 ] as const)('warnings: %s', (_what, headers, texts) => {
   expect(parseWarnings(headers)).toEqual(texts)
 })
@@ -37,7 +33,7 @@ test.each([
   [500, 'serverFault'],
   [503, 'serverFault'],
   [302, 'serverFault'],
-] as const)('%d is %s', (code, kind) => {
+] as const)('maps status %d to %s', (code, kind) => {
   expect(answered(code, status({ message: 'm', reason: 'R' }))).toEqual({
     kind,
     context: 'ctx',
@@ -48,7 +44,7 @@ test.each([
   })
 })
 
-test('causes come one a line with their field', () => {
+test('prefixes each cause with its field', () => {
   const details = { causes: [{ field: 'spec.x', message: 'bad' }, { message: 'only' }, {}, null, 5] }
   expect(answered(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'only'])
 })
@@ -61,11 +57,11 @@ test.each([
   [{ 'retry-after': 'soon' }, {}, undefined],
   [{ 'retry-after': '-1' }, {}, undefined],
   [{ 'retry-after': '' }, {}, undefined],
-] as const)('retry after %j and %j', (headers, fields, seconds) => {
+] as const)('parses Retry-After from headers %j and status %j', (headers, fields, seconds) => {
   expect(answered(429, status(fields), headers).retryAfterSeconds).toBe(seconds)
 })
 
-test('a date to come back at is held against this machine where the server names none of its own', () => {
+test('compares a Retry-After date with the local clock if there is no Date header', () => {
   const soon = new Date(Date.now() + 20_000).toUTCString()
   expect(answered(429, '', { 'retry-after': soon }).retryAfterSeconds).toBeGreaterThan(17)
 })
@@ -76,7 +72,7 @@ test.each([
   ['upstream is gone', 'upstream is gone'],
   ['{"kind":"Other"}', '{"kind":"Other"}'],
   ['{"kind":"Status","message":5,"details":[]}', '{"kind":"Status","message":5,"details":[]}'],
-])('an answer without a Status (%j) still has a message', (text, message) => {
+])('derives a message from a non-Status body: %j', (text, message) => {
   expect(answered(502, text).message).toBe(message)
 })
 

@@ -54,7 +54,7 @@ const exec: ChannelRequest = {
 
 const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
-    () => Promise.reject(new Error('it succeeded')),
+    () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
@@ -75,7 +75,7 @@ async function reopen(...given: Parameters<typeof contextTo>): Promise<void> {
 }
 
 describe('opening', () => {
-  it('takes the address, the credentials and the user of the session, and nothing is compressed', async () => {
+  it("uses the session's URL, credentials and impersonation, without compression", async () => {
     const extra = { 'example.com/a': ['b'] }
     await reopen(`http://127.0.0.1:${server.port}/base/`, {
       authentication: token('secret'),
@@ -95,7 +95,7 @@ describe('opening', () => {
     channel.close()
   })
 
-  it('renews refused credentials once', async () => {
+  it('renews rejected credentials once', async () => {
     const file = path.join(folder, 'token')
     writeFileSync(file, 'old')
     await reopen(`http://127.0.0.1:${server.port}`, {
@@ -121,7 +121,7 @@ describe('opening', () => {
     [400, { reason: 'BadRequest', message: 'container y is not valid' }, 'invalid', 'container y'],
     [500, { reason: 'InternalError', message: 'dial tcp: no' }, 'serverFault', 'dial tcp: no'],
     [200, {}, 'serverFault', 'does not support WebSockets'],
-  ])('an answer %d is told as the server says it', async (code, more, kind, message) => {
+  ])("reports the server's error for status %d", async (code, more, kind, message) => {
     server.answer = (seen, response) =>
       seen.url.includes('exec') && json(response, code, { kind: 'Status', code, ...more })
     const body = await failure(session.connect(exec))
@@ -130,7 +130,7 @@ describe('opening', () => {
     await expect.poll(() => server.openSockets).toBe(idle)
   })
 
-  it('is given up when the caller goes, and leaves no connection', async () => {
+  it('aborts the handshake without leaking a connection', async () => {
     server.answer = seen => seen.url.includes('exec') // Never respond.
     const leaving = new AbortController()
     const opening = failure(session.connect({ ...exec, signal: leaving.signal }))
@@ -145,7 +145,7 @@ describe('opening', () => {
     await expect.poll(() => server.openSockets).toBe(0)
   })
 
-  it('is recorded like a request, without what is run', async () => {
+  it('records the request without its command', async () => {
     session.close()
     const logFile = path.join(folder, 'log')
     const { recorder } = createDiagnostics({ logFile, clock: systemClock, env: {} })
@@ -166,7 +166,7 @@ describe('opening', () => {
     expect(JSON.stringify(requests)).not.toContain('a&b')
   })
 
-  it('goes over the socket of a server of ours', async () => {
+  it('connects over a local socket', async () => {
     const own = await new TestServer().listen(path.join(folder, 'socket'))
     const inMemory = openTo({ type: 'socket', socketPath: path.join(folder, 'socket') }, { settings, clock })
     const channel = await inMemory.connect(exec)
@@ -176,7 +176,7 @@ describe('opening', () => {
     await own.close()
   })
 
-  it('a server that is not there and one that speaks another protocol are told', async () => {
+  it('reports an invalid handshake and a closed server as unreachable', async () => {
     server.answer = (seen, response) =>
       seen.url.includes('exec') &&
       response.writeHead(101, { upgrade: 'websocket', connection: 'upgrade' }).end() !== undefined
@@ -186,7 +186,7 @@ describe('opening', () => {
   })
 
   it.each(['signal', 'session'] as const)(
-    'a server that never greets does not hold up the end of the %s',
+    'cancels a stalled TLS handshake when the %s ends',
     // Shorter than the connect timeout.
     { timeout: 9000 },
     async by => {
@@ -212,7 +212,7 @@ describe('opening', () => {
     },
   )
 
-  it('a refusal without end is read as far as anybody would', { timeout: 10_000 }, async () => {
+  it('stops reading an endless error body', { timeout: 10_000 }, async () => {
     server.answer = (seen, response) => {
       if (!seen.url.includes('exec')) return false
       response.writeHead(500, { 'content-type': 'text/plain' })
@@ -226,7 +226,7 @@ describe('opening', () => {
     await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idle)
   })
 
-  it('is refused in a protected context, and a channel ends when its context becomes protected', async () => {
+  it('closes and rejects channels when the context becomes read-only', async () => {
     const channel = await session.connect(exec)
     settings.change({ protectedIds: [session.context] })
     expect(session.isProtected).toBe(true)
@@ -260,7 +260,7 @@ describe('an open channel', () => {
     await expect.poll(() => clock.running).toBe(0)
   })
 
-  it('slows the server down while nobody reads, loses nothing, and does not take that for death', async () => {
+  it('applies backpressure without losing data or timing out', async () => {
     let sent = 0
     const total = 400
     session.close()
@@ -287,7 +287,7 @@ describe('an open channel', () => {
     expect(await channel.closed).toEqual({ code: 1000, reason: '' })
   })
 
-  it('messages that came before the end are read after it', async () => {
+  it('delivers buffered messages after closing', async () => {
     server.channel = socket => {
       socket.send('a')
       socket.send('b')
@@ -299,7 +299,7 @@ describe('an open channel', () => {
     expect(await failure(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
   })
 
-  it('a connection that ends without goodbye is lost', async () => {
+  it('reports code 1006 if the socket closes without a close frame', async () => {
     server.channel = (_socket, connection) => connection.destroy()
     const channel = await session.connect(exec)
     const { code, error } = await channel.closed
@@ -307,13 +307,13 @@ describe('an open channel', () => {
     expect(await read(channel, 1)).toEqual([])
   })
 
-  it('what is no WebSocket ends it', async () => {
+  it('fails on invalid frames', async () => {
     server.channel = (_socket, connection) => connection.write(Buffer.alloc(100, 0xff))
     const { closed } = await session.connect(exec)
     expect((await closed).error?.kind).toBe('unreachable')
   })
 
-  it('ends with its session, and nothing is left', async () => {
+  it('closes with its session and leaks no sockets or timers', async () => {
     const channels = await Promise.all([1, 2, 3].map(() => session.connect(exec)))
     session.close()
     for (const channel of channels)
@@ -322,7 +322,7 @@ describe('an open channel', () => {
     await expect.poll(() => clock.running).toBe(0)
   })
 
-  it('outlives a wake of the machine', async () => {
+  it('survives a system wake-up', async () => {
     const channel = await session.connect(exec)
     session.wake()
     await expect.poll(() => server.to('/version').length).toBe(2)
@@ -342,7 +342,7 @@ async function settled(value: () => number): Promise<number> {
   }
 }
 
-describe('a connection that is silent', () => {
+describe('heartbeat', () => {
   beforeEach(async () => {
     session.close()
     clock = new TestClock(100)
@@ -351,7 +351,7 @@ describe('a connection that is silent', () => {
     idle = server.openSockets
   })
 
-  test('answers pings for as long as it is quiet and alive', async () => {
+  test('keeps an idle channel open while the server responds to pings', async () => {
     let pings = 0
     server.channel = socket => socket.on('ping', () => pings++)
     const channel = await session.connect(exec)
@@ -360,7 +360,7 @@ describe('a connection that is silent', () => {
     channel.close()
   })
 
-  test('is dead when nothing comes back, and is told so', async () => {
+  test('fails if the server stops responding', async () => {
     let connection: Duplex | undefined
     server.channel = (_socket, given) => {
       connection = given.pause()
@@ -372,7 +372,7 @@ describe('a connection that is silent', () => {
     await expect.poll(() => server.openSockets).toBe(idle)
   })
 
-  test('may be one whose process takes no input: then the server is asked', async () => {
+  test('probes the server if unread input could explain the missed pings', async () => {
     let connection: Duplex | undefined
     server.channel = (_socket, given) => {
       connection = given.pause()

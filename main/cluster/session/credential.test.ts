@@ -92,7 +92,7 @@ test('basic credentials are sent as UTF-8', async () => {
   expect(sent()[0]).toBe(`Basic ${Buffer.from('jürgen:a:b').toString('base64')}`)
 })
 
-test('a token file is read again within the minute', async () => {
+test('rereads the token file within a minute', async () => {
   writeFileSync(at('token'), 'one\n')
   const clock = new TestClock()
   const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } }, { clock })
@@ -105,7 +105,7 @@ test('a token file is read again within the minute', async () => {
   expect(sent().at(-1)).toBe('Bearer two')
 })
 
-test('a refused token is read again at once, and the request repeated', async () => {
+test('rereads the token file after a 401 and retries', async () => {
   writeFileSync(at('token'), 'one')
   const session = open({ authentication: { type: 'tokenFile', file: at('token'), fallback: '' } })
   await stateWhen(session, ({ userName }) => userName !== undefined)
@@ -116,7 +116,7 @@ test('a refused token is read again at once, and the request repeated', async ()
   expect(session.state.get().phase).toBe('ready')
 })
 
-test('a session that was refused comes back by itself when the token file changes', async () => {
+test('recovers from loginNeeded when the token file changes', async () => {
   writeFileSync(at('token'), 'one')
   acceptOnly('two')
   const clock = new TestClock(50)
@@ -126,7 +126,7 @@ test('a session that was refused comes back by itself when the token file change
   await stateWhen(session, ({ phase }) => phase === 'ready')
 })
 
-test('a token file that is missing is told with its path, unless a token stands beside it', async () => {
+test('reports a missing token file unless there is a fallback token', async () => {
   const file = at('missing')
   const state = await stateWhen(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
   expect(state.reason).toMatchObject({ kind: 'badConfig', message: expect.stringContaining(file) })
@@ -153,7 +153,7 @@ test('a plugin runs again when its credential is about to expire', async () => {
   expect(runs()).toBe(2)
 })
 
-test('a plugin runs again once when its token is refused, for all who were refused', async () => {
+test('reruns the plugin once for concurrent 401 responses', async () => {
   const script = credential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
   const session = open(plugin(script))
   await stateWhen(session, ({ userName }) => userName !== undefined)
@@ -169,7 +169,7 @@ test('a plugin runs again once when its token is refused, for all who were refus
   expect(runs()).toBe(after)
 })
 
-test('a plugin is told of the cluster when it wants to be, and of its own environment', async () => {
+test('passes cluster info, arguments and environment variables to the plugin', async () => {
   writeFileSync(at('ca'), 'PEM')
   const more = plugin(
     `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
@@ -200,7 +200,7 @@ test.each([
     /no access for you/,
   ],
   ['prints nothing', '', {}, /output is empty/, null],
-  ['prints no JSON', 'console.log("hello")', {}, /not a JSON/, null],
+  ['prints invalid JSON', 'console.log("hello")', {}, /not a JSON/, null],
   ['prints another kind', `console.log('{"kind":"Pod"}')`, {}, /kind is Pod/, null],
   [
     'prints another version',
@@ -210,9 +210,15 @@ test.each([
     null,
   ],
   ['prints an empty status', credential('{}'), {}, /neither a token/, null],
-  ['prints half a pair', credential('{"clientCertificateData":"x"}'), {}, /must both be set/, null],
   [
-    'is not there',
+    'prints a certificate without a key',
+    credential('{"clientCertificateData":"x"}'),
+    {},
+    /must both be set/,
+    null,
+  ],
+  [
+    'is not installed',
     '',
     { command: 'no-such-plugin', installHint: 'Get it at example.com' },
     /no-such-plugin.*was not found/,
@@ -225,7 +231,7 @@ test.each([
     process.platform === 'win32' ? /exited with code 1/ : /terminated by SIGKILL/,
     null,
   ],
-] as const)('a plugin that %s is told so', async (_what, script, more, message, cause) => {
+] as const)('reports a plugin that %s', async (_what, script, more, message, cause) => {
   const { phase, reason } = await stateWhen(open(plugin(script, more)))
   expect(phase).toBe('loginNeeded')
   expect(reason?.message).toMatch(message)
@@ -233,7 +239,7 @@ test.each([
   expect(server.seen).toEqual([])
 })
 
-test('tokens that a failing plugin prints are not passed on', async () => {
+test("redacts tokens in a failing plugin's output", async () => {
   const jwt = `eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2lnbmF0dXJl`
   const { reason } = await stateWhen(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
   expect(JSON.stringify(reason)).not.toContain(jwt)
@@ -297,7 +303,7 @@ test('Cancel stops a plugin and its children', async () => {
   await expect.poll(() => isRunning(child)).toBe(false)
 })
 
-test('closing a session stops the plugin it waits for', async () => {
+test('stops a running plugin when the session closes', async () => {
   const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
   await expect.poll(runs).toBe(1)
   await expect.poll(() => readFileSync(at('pid'), 'utf8')).not.toBe('')
@@ -316,7 +322,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('a client certificate that a plugin gives is used for the connection', async () => {
+test('uses a client certificate returned by the plugin', async () => {
   const authority = new Authority()
   const pair = authority.issue('IP:127.0.0.1')
   const jane = authority.issue('', { subject: '/CN=jane' })

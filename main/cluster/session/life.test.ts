@@ -52,7 +52,7 @@ const urlOf = (server: TestServer, scheme = 'http') => `${scheme}://127.0.0.1:${
 const data = (pem: string) => ({ type: 'data', base64: Buffer.from(pem).toString('base64') }) as const
 const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
-    () => Promise.reject(new Error('it succeeded')),
+    () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
@@ -69,26 +69,23 @@ test.each([
   ['seconds', () => '2', 2000, 3000],
   // Allow for truncation to whole seconds and for response latency.
   ['a date', () => new Date(Date.now() + 8000).toUTCString(), 4000, 8000],
-])(
-  'a read that is put off with %s is repeated when the server said, not before',
-  async (_form, retryAfter, least, most) => {
-    const server = await serve()
-    const delays: number[] = []
-    class HastyClock extends TestClock {
-      override after(milliseconds: number, run: () => void) {
-        delays.push(milliseconds)
-        return super.after(milliseconds, run)
-      }
+])('delays a retry according to Retry-After given as %s', async (_form, retryAfter, least, most) => {
+  const server = await serve()
+  const delays: number[] = []
+  class HastyClock extends TestClock {
+    override after(milliseconds: number, run: () => void) {
+      delays.push(milliseconds)
+      return super.after(milliseconds, run)
     }
-    const session = open(contextTo(urlOf(server)), new HastyClock(20))
-    await stateWhen(session, ({ userName }) => userName !== undefined)
-    answerWith(server, 1, 429, { 'retry-after': retryAfter() })
-    expect((await session.request(reading('/x'))).status).toBe(200)
-    expect(delays.some(delay => delay >= least && delay <= most)).toBe(true)
-    expect(server.to('/x')).toHaveLength(2)
-    expect(session.state.get().trouble?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
-  },
-)
+  }
+  const session = open(contextTo(urlOf(server)), new HastyClock(20))
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  answerWith(server, 1, 429, { 'retry-after': retryAfter() })
+  expect((await session.request(reading('/x'))).status).toBe(200)
+  expect(delays.some(delay => delay >= least && delay <= most)).toBe(true)
+  expect(server.to('/x')).toHaveLength(2)
+  expect(session.state.get().trouble?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
+})
 
 test('fails at once if the caller retries itself or Retry-After is too long', async () => {
   const server = await serve()
@@ -102,7 +99,7 @@ test('fails at once if the caller retries itself or Retry-After is too long', as
   expect(await failure(session.request(reading('/x')))).toMatchObject({ retryAfterSeconds: 3600 })
 })
 
-test('a request that waits is cancelled at once, and ends with its session', async () => {
+test('cancels a pending retry on abort and on session close', async () => {
   const server = await serve()
   const clock = new TestClock()
   const session = open(contextTo(urlOf(server)), clock)
@@ -122,7 +119,7 @@ test('a request that waits is cancelled at once, and ends with its session', asy
   expect(clock.running).toBe(0)
 })
 
-test('answers with errors of several kinds of requests are trouble, told with their age until they stop', async () => {
+test('reports repeated server errors until they stop', async () => {
   const server = await serve()
   const clock = new TestClock(20)
   const session = open(contextTo(urlOf(server)), clock)
@@ -143,7 +140,7 @@ test('answers with errors of several kinds of requests are trouble, told with th
   await stateWhen(session, ({ trouble }) => trouble === undefined)
 })
 
-test('one group that fails is no trouble of the server', async () => {
+test('does not report the server as degraded if only one API group fails', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server)))
   await stateWhen(session, ({ userName }) => userName !== undefined)
@@ -154,7 +151,7 @@ test('one group that fails is no trouble of the server', async () => {
   expect(session.state.get()).not.toHaveProperty('trouble')
 })
 
-test('a server that was found silent is connected to anew, and what hung on the old connections ends', async () => {
+test('reconnects to an unresponsive server and ends requests on the old connections', async () => {
   const server = await serve()
   let isSilent = false
   server.answer = ({ url }, response) => {
@@ -194,7 +191,7 @@ test('keeps the time of the lost connection across retries', async () => {
   expect(session.state.get().lostAt).toBe(5)
 })
 
-test('the word of the system and the jump of the clock are one wake', async () => {
+test('coalesces wake events that arrive together', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server)))
   await stateWhen(session, ({ userName }) => userName !== undefined)
@@ -208,7 +205,7 @@ test('the word of the system and the jump of the clock are one wake', async () =
   expect(server.connections).toBeLessThanOrEqual(connections + 2)
 })
 
-test('a request that fails while any test of the connection is under way starts no other', async () => {
+test('does not start another probe while one is running', async () => {
   const server = await serve()
   const clock = new TestClock()
   const session = open(contextTo(urlOf(server)), clock)
@@ -232,7 +229,7 @@ test('a request that fails while any test of the connection is under way starts 
   expect(held).toHaveLength(2)
 })
 
-test('a certificate of the server that has expired is told with its date', async () => {
+test('reports the expiry date of a server certificate', async () => {
   const server = await serve(authority.issue('IP:127.0.0.1', { isExpired: true }))
   const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
   const state = await stateWhen(open(contextTo(urlOf(server, 'https'), { tls })))
@@ -242,7 +239,7 @@ test('a certificate of the server that has expired is told with its date', async
   await expect.poll(() => server.openSockets).toBe(0)
 })
 
-test('a client certificate that has expired is told with its date, and taken anew when it was replaced', async () => {
+test('reports an expired client certificate and recovers when it is replaced', async () => {
   const server = await serve({ ...authority.issue('IP:127.0.0.1'), ca: authority.pair.cert })
   server.answer = ({ client }, response) => client !== 'new' && json(response, 401, { kind: 'Status' })
   const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
@@ -266,7 +263,7 @@ test('a client certificate that has expired is told with its date, and taken ane
   expect((await stateWhen(session)).phase).toBe('ready')
 })
 
-test('a server that comes back under another certificate of the same authority is trusted', async () => {
+test('trusts a restarted server with a new certificate from the same CA', async () => {
   const server = await serve(authority.issue('IP:127.0.0.1'))
   const { port } = server
   const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }

@@ -6,7 +6,7 @@ import { Authority, contextTo, TestClock } from '#test/support/session/index.ts'
 import { Link } from './link.ts'
 import { SignIns } from './signIns.ts'
 
-test('certificates that change around the end of a link leave no error behind', async () => {
+test('causes no unhandled rejection if certificates change while the link closes', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'link-'))
   const authorities = [new Authority('one'), new Authority('two')] as const
   const file = path.join(folder, 'ca.crt')

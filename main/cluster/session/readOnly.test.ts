@@ -116,7 +116,7 @@ function anyRequest(random: () => number): ApiRequest {
   ) as unknown as ApiRequest
 }
 
-it('of any requests a server sees none that acts, and it sees reads and dry runs', async () => {
+it('sends only reads and dry runs when given random requests', async () => {
   const random = drawn(20260729)
   let refused = 0
   for (let count = 0; count < 6000; count++) {
@@ -137,7 +137,7 @@ it('of any requests a server sees none that acts, and it sees reads and dry runs
   expect(refused).toBeGreaterThan(1000)
 }, 60_000)
 
-it('of any writes that were agreed to a server sees each as it was agreed to, once, and none in a protected context', async () => {
+it('sends each approved write unmodified and at most once, and none in a read-only context', async () => {
   const random = drawn(20261201)
   const agreed: string[] = []
   const line = ({ method, path: at, query = {}, body = '' }: ApiRequest): string =>
@@ -187,7 +187,7 @@ it('of any writes that were agreed to a server sees each as it was agreed to, on
   expect(acts.filter(each => actOf(each) === 'a connection' && !each.url.includes('/proxy'))).toEqual([])
 }, 60_000)
 
-it('of any connections a server sees those to processes and ports of pods, and none in a protected context', async () => {
+it('opens only Pod exec, attach and port-forward channels, and none in a read-only context', async () => {
   const random = drawn(20260730)
   const form = /^\/api\/v1\/namespaces\/[^/?]+\/pods\/[^/?]+\/(?:exec|attach|portforward)\?/
   const ends = ['x/exec', 'x/attach', 'x/portforward', 'x/proxy', 'x/EXEC', 'x%2Fexec', 'x/exec/y', 'exec']

@@ -84,7 +84,7 @@ test.each(resends)('resends a write after %i without freeing its consent', async
   expect(seen.map(({ body }) => body)).toEqual(['{}', '{}'])
 })
 
-test.each(resends)('does not resend after %i once the context is protected', async (status, headers) => {
+test.each(resends)('does not resend after %i once the context is read-only', async (status, headers) => {
   const { session, settings, seen } = await setUp(
     status,
     headers,

@@ -57,7 +57,7 @@ async function failure(work: Promise<unknown>): Promise<AppErrorBody> {
   return error.body
 }
 
-test('opening asks for the version and the user, and is ready', async () => {
+test('fetches the version and user name, then becomes ready', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server), { authentication: token('t') }))
   const state = await stateWhen(session, ({ userName }) => userName !== undefined)
@@ -65,20 +65,20 @@ test('opening asks for the version and the user, and is ready', async () => {
   expect(server.seen.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', 'Bearer t'])
 })
 
-test.each([403, 404])('a server that answers %d to both is ready all the same', async code => {
+test.each([403, 404])('becomes ready even if both probes return %d', async code => {
   const server = await serve()
   server.answer = (_seen, response) => json(response, code, { kind: 'Status', message: 'no' })
   expect(await stateWhen(open(contextTo(urlOf(server))))).toMatchObject({ phase: 'ready' })
 })
 
-test('the path of the address is put before that of requests', async () => {
+test("prefixes requests with the server URL's path", async () => {
   const server = await serve()
   const session = open(contextTo(`${urlOf(server)}/k8s/clusters/c-1`))
   await stateWhen(session)
   expect(server.seen[0]?.url).toBe('/k8s/clusters/c-1/version')
 })
 
-test('requests carry query, body and headers; answers headers, warnings and body', async () => {
+test("sends the query, body and headers, and exposes the response's headers, warnings and body", async () => {
   const server = await serve()
   server.answer = ({ url }, response) =>
     url.includes('/x') &&
@@ -108,7 +108,7 @@ test('requests carry query, body and headers; answers headers, warnings and body
   })
 })
 
-test('a 304 to a conditional request is an answer', async () => {
+test('treats 304 as success only for a conditional request', async () => {
   const server = await serve()
   server.answer = ({ url }, response) => url === '/x' && Boolean(response.writeHead(304).end())
   const session = open(contextTo(urlOf(server)))
@@ -117,7 +117,7 @@ test('a 304 to a conditional request is an answer', async () => {
   expect(await failure(session.request(reading('/x')))).toMatchObject({ status: 304 })
 })
 
-test('compressed answers are decompressed; watches and opted-out clusters ask for none', async () => {
+test('decompresses responses and skips compression for watches and with disable-compression', async () => {
   const server = await serve()
   server.answer = ({ url, headers }, response) => {
     if (!url.startsWith('/x')) return false
@@ -133,7 +133,7 @@ test('compressed answers are decompressed; watches and opted-out clusters ask fo
   expect(await (await without.request(reading('/x'))).text()).toBe('plain')
 })
 
-test('a truncated compressed body is an error of ours', async () => {
+test('reports a truncated gzip body as an AppError', async () => {
   const server = await serve()
   server.answer = ({ url }, response) => {
     if (url !== '/x') return false
@@ -145,14 +145,14 @@ test('a truncated compressed body is an error of ours', async () => {
   expect(await failure(response.text())).toMatchObject({ kind: 'unreachable', resource: 'read /x' })
 })
 
-test('an answer that is no JSON is told', async () => {
+test('reports a non-JSON response', async () => {
   const server = await serve()
   server.answer = ({ url }, response) => url === '/x' && Boolean(response.end('<html>'))
   const response = await open(contextTo(urlOf(server))).request(reading('/x'))
   expect(await failure(response.json())).toMatchObject({ kind: 'serverFault' })
 })
 
-test('failures name context, purpose and the words of the server', async () => {
+test('includes the context, purpose and server message in errors', async () => {
   const server = await serve()
   server.answer = ({ url }, response) =>
     url === '/x' && json(response, 403, { kind: 'Status', reason: 'Forbidden', message: 'pods is forbidden' })
@@ -166,7 +166,7 @@ test('failures name context, purpose and the words of the server', async () => {
   })
 })
 
-test('impersonation travels as headers, encoded as the API asks', async () => {
+test('sends correctly encoded impersonation headers', async () => {
   const server = await serve()
   const impersonation = {
     user: 'jürgen',
@@ -188,7 +188,7 @@ test('impersonation travels as headers, encoded as the API asks', async () => {
   expect(server.to('/x')).toEqual([])
 })
 
-test('a connection lost before the answer is repeated once for reads and reviews, never for writes', async () => {
+test('retries reads and reviews once after a dropped connection, but never writes', async () => {
   const server = await serve()
   let drops = 0
   server.answer = ({ url, method }, response) => {
@@ -211,7 +211,7 @@ test('a connection lost before the answer is repeated once for reads and reviews
   expect(server.seen.length).toBeGreaterThan(before)
 })
 
-test('a write that is no dry run does not reach the server', async () => {
+test('blocks unapproved writes that are not dry runs', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server)))
   await stateWhen(session)
@@ -234,7 +234,7 @@ test('a write that is no dry run does not reach the server', async () => {
   expect(session.state.get().phase).toBe('ready')
 })
 
-test('a silent server ends a request after its idle time', async () => {
+test('times out if the server does not respond', async () => {
   const server = await serve()
   server.answer = ({ url }) => url === '/x'
   const session = open(contextTo(urlOf(server)))
@@ -245,7 +245,7 @@ test('a silent server ends a request after its idle time', async () => {
   })
 })
 
-test('a cancelled request is cancelled before and after its answer began', async () => {
+test('cancels a request both before and after the response starts', async () => {
   const server = await serve()
   server.answer = ({ url }, response) => {
     if (url === '/silent') return true
@@ -267,7 +267,7 @@ test('a cancelled request is cancelled before and after its answer began', async
   expect(session.state.get().phase).toBe('ready')
 })
 
-test('a server that is not there is unreachable, in words, and found when it comes', async () => {
+test('reports a refused connection and reconnects when the server starts', async () => {
   const server = await serve()
   const { port } = server
   await server.close()
@@ -284,12 +284,12 @@ test('a server that is not there is unreachable, in words, and found when it com
   expect(await stateWhen(session, ({ phase }) => phase === 'ready')).not.toHaveProperty('reason')
 })
 
-test('a name unknown to DNS is told as such', async () => {
+test('reports a DNS failure', async () => {
   const state = await stateWhen(open(contextTo('http://no-such-host.invalid:6443')))
   expect(state.reason?.message).toMatch(/DNS/)
 })
 
-test('a request that fails for the network has the connection tested; wakeups tell the return', async () => {
+test('probes after a network error and signals a wake-up on recovery', async () => {
   const server = await serve()
   const { port } = server
   const session = open(contextTo(urlOf(server)), { clock: new TestClock(10) })
@@ -303,7 +303,7 @@ test('a request that fails for the network has the connection tested; wakeups te
   expect(session.wakeups.get()).toBe(wakeups + 1)
 })
 
-test('waking connects anew and ends what hung on the old connections', async () => {
+test('reconnects on wake and ends requests on the old connections', async () => {
   const server = await serve()
   server.answer = ({ url }, response) => url === '/watch' && Boolean(response.writeHead(200).write('a'))
   const session = open(contextTo(urlOf(server)))
@@ -318,7 +318,7 @@ test('waking connects anew and ends what hung on the old connections', async () 
   expect(session.state.get().phase).toBe('ready')
 })
 
-test('static credentials that are refused need a login, at once, until retried', async () => {
+test('fails fast after static credentials are rejected, until retry is called', async () => {
   const server = await serve()
   let isRefusing = true
   server.answer = (_seen, response) =>
@@ -344,7 +344,7 @@ test('static credentials that are refused need a login, at once, until retried',
   expect((await stateWhen(session)).phase).toBe('ready')
 })
 
-test('another target takes over at once', async () => {
+test('switches to a new target immediately', async () => {
   const [one, two] = [await serve(), await serve()]
   const session = open(contextTo(urlOf(one)))
   await stateWhen(session)
@@ -354,14 +354,14 @@ test('another target takes over at once', async () => {
   await expect.poll(() => one.openSockets).toBe(0)
 })
 
-test('a socket of our own is spoken to without credentials', async () => {
+test('sends no credentials to a local socket', async () => {
   const server = await serve(path.join(folder, 'socket'))
   const session = open({ type: 'socket', socketPath: path.join(folder, 'socket') })
   expect((await stateWhen(session)).phase).toBe('ready')
   expect(server.seen[0]?.headers.authorization).toBeUndefined()
 })
 
-test('figures count watches and requests until their bodies end', async () => {
+test('counts watches and requests until their bodies end', async () => {
   const server = await serve()
   server.answer = ({ url }, response) =>
     url.startsWith('/begun') && Boolean(response.writeHead(200).write('a'))
@@ -421,7 +421,7 @@ test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
   },
 )
 
-test('protection and named namespaces follow the settings', async () => {
+test('updates read-only mode and known namespaces when the settings change', async () => {
   const session = open(contextTo('http://127.0.0.1:1'))
   expect([session.isProtected, session.namedNamespaces()]).toEqual([false, ['shop']])
   const added: (readonly string[])[] = []

@@ -15,13 +15,13 @@ it.each([
   `${service}/api/v1/labels`,
   `${service}/prometheus/api/v1/query_range`,
   `${service}/select/0/prometheus/api/v1/query_range`,
-])('values and labels of a Prometheus are read through the server: %s', path => {
+])('allows the Prometheus read %s', path => {
   expect(() => refuseWrites(sent({ path }), false)).not.toThrow()
   expect(() => refuseWrites(sent({ path }), true)).toThrow(/is read-only/)
   expect(() => refuseWrites(sent({ path, through: undefined }))).toThrow(/proxy or streaming endpoint/)
 })
 
-describe('nothing else passes, though it says that it reads from Prometheus:', () => {
+describe('blocks other requests marked as Prometheus reads', () => {
   it.each([
     { path: `${service}/api/v1/admin/tsdb/delete_series` },
     { path: `${service}/-/reload` },
@@ -40,7 +40,7 @@ describe('nothing else passes, though it says that it reads from Prometheus:', (
   })
 })
 
-it('only the service that the user agreed to is asked, and none in a protected context', () => {
+it('allows only the approved Service, and none in a read-only context', () => {
   const request = sent({ path: `${service}/api/v1/query_range` })
   expect(() => refuseThrough(request, false, agreed)).not.toThrow()
   expect(() => refuseThrough(request, true, agreed)).toThrow(/is read-only/)
@@ -48,7 +48,7 @@ it('only the service that the user agreed to is asked, and none in a protected c
     expect(() => refuseThrough(request, false, other)).toThrow(/needs your permission/)
 })
 
-it('a sign-in that the service wants is not taken for one of the server', () => {
+it("does not treat the Service's 401 as a cluster authentication failure", () => {
   const error = new AppError({ kind: 'loginNeeded', message: 'Unauthorized', status: 401 })
   expect(behind(error).body.kind).toBe('denied')
   const other = new AppError({ kind: 'gone', message: 'Not Found', status: 404 })

@@ -78,19 +78,19 @@ function open(
 }
 
 test.each([
-  ['that fits', 'host', '', 'ready', undefined],
+  ['that matches the host', 'host', '', 'ready', undefined],
   ['for another name', 'name', '', 'unreachable', /is for a different hostname.*tls-server-name/],
-  ['that fits tls-server-name', 'name', 'kube.example.com', 'ready', undefined],
+  ['that matches tls-server-name', 'name', 'kube.example.com', 'ready', undefined],
   [
-    'that fits the address but not tls-server-name',
+    'that matches the host but not tls-server-name',
     'host',
     'kube.example.com',
     'unreachable',
     /is not valid for kube/,
   ],
-  ['that fits an IP as tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
+  ['that matches an IP in tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
   ['that has expired', 'expired', '', 'unreachable', /has expired/],
-] as const)('a certificate %s', async (_what, pair, serverName, phase, message) => {
+] as const)('verifies a certificate %s', async (_what, pair, serverName, phase, message) => {
   const server = await serve(pairs[pair])
   const state = await stateWhen(open(server, { authority: text(authority.pair.cert), serverName }))
   expect(state.phase).toBe(phase)
@@ -100,7 +100,7 @@ test.each([
   } else expect(server.seen[0]?.servername).toBe(serverName.includes('.c') ? serverName : '')
 })
 
-test('an unknown authority is refused, told with the entry, before any token is sent', async () => {
+test('rejects an unknown CA before sending any token', async () => {
   const server = await serve(pairs.host)
   for (const tls of [{ authority: text(other.pair.cert) }, {}]) {
     const { reason } = await stateWhen(open(server, tls))
@@ -111,30 +111,30 @@ test('an unknown authority is refused, told with the entry, before any token is 
   expect(server.seen).toEqual([])
 })
 
-test('insecure accepts what it is told to, and only then', async () => {
+test('accepts an expired certificate with insecure-skip-tls-verify', async () => {
   const server = await serve(pairs.expired)
   expect((await stateWhen(open(server, { insecure: true }))).phase).toBe('ready')
 })
 
 test.each([
   [
-    'an authority that is missing',
+    'a missing CA file',
     { tls: { authority: { type: 'file', path: '/no/ca.crt', written: 'ca.crt' } } },
     /\/no\/ca\.crt \(configured as ca\.crt\) does not exist/,
   ],
   [
-    'an authority that is no certificate',
+    'an invalid CA',
     { tls: { authority: text('hello') } },
     /CA certificate of the cluster "c".*not a valid PEM certificate/,
   ],
-  ['an authority that is empty', { tls: { authority: text('') } }, /not a valid PEM certificate/],
+  ['an empty CA', { tls: { authority: text('') } }, /not a valid PEM certificate/],
   [
-    'a key that is no key',
+    'an invalid key',
     { pair: { certificate: 'jane', key: 'hello' } },
     /client key of the user "u".*not a valid private key/,
   ],
-  ['a key of another certificate', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
-] as const)('%s is told with its path or entry', async (_what, broken, message) => {
+  ['a mismatched key', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
+] as const)('reports %s with its path or entry', async (_what, broken, message) => {
   const server = await serve(pairs.host)
   const tls =
     'tls' in broken ? (broken.tls as { authority: Material }) : { authority: text(authority.pair.cert) }
@@ -150,7 +150,7 @@ test.each([
   expect(server.connections).toBe(0)
 })
 
-test('a client certificate is sent, and a rotated file taken up', async () => {
+test('sends a client certificate and picks up a rotated file', async () => {
   const server = await serve(pairs.host)
   const clientCertificate = {
     certificate: file('c.crt', pairs.jane.cert),
@@ -172,7 +172,7 @@ test('a client certificate is sent, and a rotated file taken up', async () => {
   expect(server.seen.at(-1)?.client).toBe('joe')
 })
 
-test('a refused client certificate is read again and the request repeated', async () => {
+test('reloads a rejected client certificate and retries', async () => {
   const server = await serve(pairs.host)
   const clientCertificate = {
     certificate: file('d.crt', pairs.jane.cert),
@@ -191,7 +191,7 @@ test('a refused client certificate is read again and the request repeated', asyn
   expect(session.state.get().phase).toBe('ready')
 })
 
-test('plain HTTP where TLS is expected is told', async () => {
+test('reports a server that does not use TLS', async () => {
   const plain = await new TestServer().listen()
   servers.push(plain)
   const { reason } = await stateWhen(open(plain, { authority: text(authority.pair.cert) }))
@@ -255,7 +255,7 @@ test.each([
   ['me:100%', 'me:100%'],
   ['me:a%zz%2Fb%FF', 'me:a%zz/b%FF'],
 ])(
-  'an http proxy (credentials "%s") tunnels and the name is verified all the same',
+  'tunnels through an HTTP proxy (credentials "%s") and still verifies the host name',
   async (written, credentials) => {
     const server = await serve(pairs.host)
     const proxy = await httpProxy(credentials, written)
@@ -275,7 +275,7 @@ test.each([
   },
 )
 
-test('a proxy that refuses is told, without its password', async () => {
+test("reports a proxy's rejection without leaking the password", async () => {
   const server = await serve(pairs.host)
   const proxy = await httpProxy('me:pass')
   const proxyUrl = proxy.url.replace('pass', 'wr0ng')
@@ -315,25 +315,28 @@ async function socksProxy(): Promise<{ readonly url: string; readonly tunnels: n
   return { url: `127.0.0.1:${(proxy.address() as net.AddressInfo).port}`, tunnels }
 }
 
-test.each(['socks5', 'socks5h'])('a %s proxy tunnels and the name is verified all the same', async scheme => {
-  const server = await serve(pairs.host)
-  const proxy = await socksProxy()
-  const tls = { authority: text(authority.pair.cert) }
-  const proxyUrl = `${scheme}://${proxy.url}`
-  const session = open(server, tls, { proxyUrl })
-  expect((await stateWhen(session)).phase).toBe('ready')
-  expect(proxy.tunnels).toContain(server.port)
-  expect(await echoed(session)).toBe('through')
-  const named = await serve(pairs.name)
-  expect((await stateWhen(open(named, tls, { proxyUrl }))).reason?.message).toMatch(/different hostname/)
-  expect((await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase).toBe(
-    'ready',
-  )
-  session.close()
-  await expect.poll(() => server.openSockets).toBe(0)
-})
+test.each(['socks5', 'socks5h'])(
+  'tunnels through a %s proxy and still verifies the host name',
+  async scheme => {
+    const server = await serve(pairs.host)
+    const proxy = await socksProxy()
+    const tls = { authority: text(authority.pair.cert) }
+    const proxyUrl = `${scheme}://${proxy.url}`
+    const session = open(server, tls, { proxyUrl })
+    expect((await stateWhen(session)).phase).toBe('ready')
+    expect(proxy.tunnels).toContain(server.port)
+    expect(await echoed(session)).toBe('through')
+    const named = await serve(pairs.name)
+    expect((await stateWhen(open(named, tls, { proxyUrl }))).reason?.message).toMatch(/different hostname/)
+    expect(
+      (await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase,
+    ).toBe('ready')
+    session.close()
+    await expect.poll(() => server.openSockets).toBe(0)
+  },
+)
 
-test('a WebSocket shows the client certificate, by the name that tls-server-name gives', async () => {
+test('uses the client certificate and tls-server-name for WebSockets', async () => {
   const server = await serve(pairs.name)
   const session = open(
     server,

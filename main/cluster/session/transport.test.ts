@@ -49,15 +49,15 @@ test.each<{
   readonly answers: readonly (string | Uint8Array)[]
   readonly messages: number
 }>([
-  { what: 'a server of http', scheme: 'http', proxy: '', answers: [], messages: 1 },
-  { what: 'a server of https', scheme: 'https', proxy: '', answers: [], messages: 1 },
-  { what: 'a proxy asked for a tunnel', scheme: 'https', proxy: 'http', answers: [], messages: 1 },
+  { what: 'an HTTP server', scheme: 'http', proxy: '', answers: [], messages: 1 },
+  { what: 'an HTTPS server', scheme: 'https', proxy: '', answers: [], messages: 1 },
+  { what: 'a CONNECT proxy', scheme: 'https', proxy: 'http', answers: [], messages: 1 },
   { what: 'a proxy with TLS', scheme: 'https', proxy: 'https', answers: [], messages: 1 },
   { what: 'a server behind a tunnel', scheme: 'https', proxy: 'http', answers: [connected], messages: 2 },
-  { what: 'a proxy that forwards', scheme: 'http', proxy: 'http', answers: [], messages: 1 },
+  { what: 'a forwarding proxy', scheme: 'http', proxy: 'http', answers: [], messages: 1 },
   { what: 'a SOCKS proxy', scheme: 'https', proxy: 'socks5', answers: [], messages: 1 },
   {
-    what: 'a SOCKS proxy that leads nowhere',
+    what: 'a SOCKS CONNECT request',
     scheme: 'https',
     proxy: 'socks5',
     answers: [noAuthentication],
@@ -70,7 +70,7 @@ test.each<{
     answers: [noAuthentication, granted],
     messages: 3,
   },
-])('a destroyed transport leaves no connection under way: $what is silent', async scene => {
+])('closes pending connections on destroy if $what hangs', async scene => {
   const { port, open, heard } = await silentAfter(scene.answers)
   const origin = `${scene.scheme}://127.0.0.1:${scene.proxy === '' ? port : 1}`
   const proxyUrl = scene.proxy === '' ? '' : `${scene.proxy}://127.0.0.1:${port}`

@@ -40,7 +40,7 @@ function scene() {
   return { clock, trouble, shown, fail }
 }
 
-test('trouble of the server ends although one group goes on failing', () => {
+test('recovers even if one API group keeps failing', () => {
   const { clock, trouble, fail } = scene()
   fail(corePath, 3)
   expect(trouble.present?.reason).toBe(failed)
@@ -51,7 +51,7 @@ test('trouble of the server ends although one group goes on failing', () => {
   expect(trouble.present).toBeNull()
 })
 
-test('trouble lasts while the server goes on failing, and 15 s longer', () => {
+test('stays degraded until 15 s after the last error', () => {
   const { clock, trouble, fail } = scene()
   const since = clock.date
   fail(corePath, 3)
@@ -66,7 +66,7 @@ test('trouble lasts while the server goes on failing, and 15 s longer', () => {
   expect(trouble.present).toBeNull()
 })
 
-test('faults are forgotten after 30 s although the clock was set back', () => {
+test('expires errors after 30 s even if the wall clock moves back', () => {
   const { clock, trouble, fail } = scene()
   fail(corePath, 2)
   clock.date -= 3_600_000

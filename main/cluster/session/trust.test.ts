@@ -72,34 +72,31 @@ async function firstState(server: TestServer, more: object, prelude = ''): Promi
   return JSON.parse(stdout)
 }
 
-onLinux(
-  'an authority of the system is trusted for the issuer of tokens, whatever was opened before',
-  async () => {
-    const server = await serve(pairs.cluster)
-    const issuer = await serve(pairs.company)
-    const url = `https://127.0.0.1:${issuer.port}`
-    issuer.answer = ({ url: asked }, response) =>
-      asked === '/token'
-        ? json(response, 200, { id_token: 'a.b.c' })
-        : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
-    const provider = {
-      issuer: url,
-      clientId: 'c',
-      clientSecret: '',
-      idToken: 'x',
-      refreshToken: 'r',
-      file: path.join(folder, 'config'),
-      user: 'corp',
-    }
-    const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
-    writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
-    expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
-      phase: 'ready',
-    })
-  },
-)
+onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () => {
+  const server = await serve(pairs.cluster)
+  const issuer = await serve(pairs.company)
+  const url = `https://127.0.0.1:${issuer.port}`
+  issuer.answer = ({ url: asked }, response) =>
+    asked === '/token'
+      ? json(response, 200, { id_token: 'a.b.c' })
+      : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
+  const provider = {
+    issuer: url,
+    clientId: 'c',
+    clientSecret: '',
+    idToken: 'x',
+    refreshToken: 'r',
+    file: path.join(folder, 'config'),
+    user: 'corp',
+  }
+  const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
+  writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
+  expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
+    phase: 'ready',
+  })
+})
 
-onLinux('an authority of the system is trusted for a proxy, whatever was opened before', async () => {
+onLinux('trusts a system CA for an HTTPS proxy in a fresh process', async () => {
   const server = await serve(pairs.cluster)
   const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
     const through = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
@@ -117,7 +114,7 @@ onLinux('an authority of the system is trusted for a proxy, whatever was opened 
   })
 })
 
-test('a system whose authorities cannot be had is told, and asked again the next time', async () => {
+test('warns if the system CAs cannot be loaded, and retries on the next call', async () => {
   const isAsked = vi
     .spyOn(tls, 'getCACertificates')
     .mockImplementationOnce(() => {

@@ -20,7 +20,7 @@ it.each([
   { method: 'POST', path: '/apis/authorization.k8s.io/v1/namespaces/a/localsubjectaccessreviews' },
   { method: 'POST', path: '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews' },
   { method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews' },
-])('reads and reviews leave: %o', request => {
+])('allows reads and reviews: %o', request => {
   expect(() => refuseWrites(sent(request))).not.toThrow()
 })
 
@@ -43,21 +43,21 @@ it.each([
   { method: 'DELETE', path: `${pods}/token`, body: dryRunDeleteBody, contentType: 'application/json' },
   { method: 'DELETE', path: pods, body: dryRunDeletion({ propagationPolicy: 'Orphan' }) },
   { method: 'DELETE', path: `${pods}/x`, body: dryRunDeletion({ dryRun: [], preconditions: { uid: 'u' } }) },
-])('dry runs leave, and not without the word: %o', request => {
+])('allows a write only with dryRun=All: %o', request => {
   expect(() => refuseWrites(sent({ ...request, query: all }))).not.toThrow()
   for (const query of [undefined, {}, { dryRun: '' }, { dryRun: true }, { dryrun: 'All' }, { dryRun: 'all' }])
     expect(() => refuseWrites(sent({ ...request, query }))).toThrow(/only read requests/)
 })
 
-describe('nothing else leaves, whatever its query says:', () => {
+describe('blocks unsafe requests even with dryRun=All', () => {
   const refused: Readonly<Record<string, readonly object[]>> = {
-    'a token, which a server issues all the same': [
+    'token requests': [
       { method: 'POST', path: `${account}/token` },
       { method: 'PUT', path: `${account}/token` },
       { method: 'POST', path: `${account}/%74oken` },
       { method: 'POST', path: `${account}/token/` },
     ],
-    'a connection, however it is written': [
+    'connect endpoints in any encoding': [
       { method: 'POST', path: `${pods}/x/exec` },
       { method: 'GET', path: `${pods}/x/exec` },
       { method: 'GET', path: `${pods}/x/%65xec` },
@@ -77,14 +77,14 @@ describe('nothing else leaves, whatever its query says:', () => {
         path: '/api/v1/namespaces/a/services/x/proxy/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
       },
     ],
-    'what is sent to a subresource that is not known': [
+    'unknown subresources': [
       { method: 'PUT', path: '/apis/subresources.kubevirt.io/v1/namespaces/a/virtualmachines/x/start' },
       { method: 'POST', path: '/apis/apps.openshift.io/v1/namespaces/a/deploymentconfigs/x/instantiate' },
       { method: 'POST', path: `${pods}/x/__proto__` },
       { method: 'POST', path: `${pods}/x/status` },
       { method: 'POST', path: '/apis/example.com/v1/namespaces/a/pods/x/eviction' },
     ],
-    'a deletion whose body does not ask for the dry run': [
+    'deletions without dryRun in the body': [
       { method: 'DELETE', path: `${pods}/x` },
       { method: 'DELETE', path: `${pods}/x`, body: '' },
       { method: 'DELETE', path: `${pods}/x`, body: '{}' },
@@ -98,7 +98,7 @@ describe('nothing else leaves, whatever its query says:', () => {
       { method: 'DELETE', path: `${pods}/x`, body: dryRunDeleteBody.replace('}', ',"dryRun":["All"]}') },
       { method: 'DELETE', path: pods, body: '{}' },
     ],
-    'what could be read in more than one way, or is no resource': [
+    'ambiguous or non-resource paths': [
       { method: 'DELETE', path: `${pods}/x?dryRun=All`, body: dryRunDeleteBody },
       { method: 'PUT', path: `${pods}//x` },
       { method: 'PUT', path: `${pods}/%2E%2E` },
@@ -114,7 +114,7 @@ describe('nothing else leaves, whatever its query says:', () => {
       { method: 'HEAD', path: `${pods}/x` },
       { method: 'CONNECT', path: `${pods}/x` },
     ],
-    'what a header or a body turns into something else': [
+    'headers or bodies that change the request type': [
       { method: 'GET', path: pods, headers: { 'x-http-method-override': 'DELETE' } },
       { method: 'GET', path: pods, headers: { upgrade: 'websocket', connection: 'upgrade' } },
       { method: 'GET', path: pods, body: '{}' },
@@ -140,17 +140,17 @@ it.each([
   '/x/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
   '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews/',
   '/apis/authorization.k8s.io/v1/namespaces/a%2Fb/localsubjectaccessreviews',
-])('what only ends like a review is none: %s', path => {
+])('blocks a path that only resembles a review: %s', path => {
   expect(() => refuseWrites(sent({ method: 'POST', path }))).toThrow(/only read requests/)
 })
 
-it('why a token is not asked for is said', () => {
+it('explains why a token request is blocked', () => {
   expect(() => refuseWrites(sent({ method: 'POST', path: `${account}/token`, query: all }))).toThrow(
     /issues a real token even in a dry run/,
   )
 })
 
-describe('a write that the user agreed to', () => {
+describe('approved writes', () => {
   const merge = 'application/strategic-merge-patch+json'
   const uid = JSON.stringify({ preconditions: { uid: 'u' } })
   const allowed = [
@@ -184,7 +184,7 @@ describe('a write that the user agreed to', () => {
     { method: 'OPTIONS', path: `${pods}/x/proxy` },
   ] as const
 
-  it.each(allowed)('leaves once it was agreed to, and not in a protected context: %o', request => {
+  it.each(allowed)('allows an approved write unless the context is read-only: %o', request => {
     const agreed = sent({ ...request, consent: consentTo(request, 'p') })
     expect(() => refuseWrites(agreed, true)).toThrow(/is read-only/)
     expect(() => refuseWrites(agreed, false)).not.toThrow()
@@ -203,14 +203,14 @@ describe('a write that the user agreed to', () => {
     { headers: { 'impersonate-user': 'jane' } },
     { consent: { purpose: 'p' } },
     { consent: Object.freeze({ purpose: 'p' }) },
-  ])('is no other than that, to the byte: %o', change => {
+  ])('blocks a request that differs from the approved one: %o', change => {
     const consent = consentTo(allowed[0], 'p')
     expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(
       /only read requests/,
     )
   })
 
-  it('leaves once: sent again for renewed credentials, but not asked for a second time', () => {
+  it('allows resending the same request, but not reusing its consent', () => {
     const consent = consentTo(allowed[0], 'p')
     const first = sent({ ...allowed[0], consent })
     for (let time = 0; time < 2; time++) expect(() => refuseWrites(first, false)).not.toThrow()
@@ -236,7 +236,7 @@ describe('a write that the user agreed to', () => {
     { method: 'GET', path: `${pods}/x/proxy`, body: '{}' },
     { method: 'POST', path: pods, body: '{}', headers: { 'impersonate-user': 'jane' } },
     { method: 'CONNECT', path: `${pods}/x/proxy` },
-  ] as const)('stays here where it is no write of a resource, whatever was agreed to: %o', request => {
+  ] as const)('blocks an unsupported request even with consent: %o', request => {
     const asked = request as unknown as ApiRequest
     expect(() => refuseWrites(sent({ ...asked, consent: consentTo(asked, 'p') }), false)).toThrow(
       /only read requests/,
@@ -261,7 +261,7 @@ describe('connections', () => {
       ],
     },
     { path: `${pods}/x/portforward`, query: [['ports', '80']] },
-  ])('lead to processes and ports of pods, and nowhere in a protected context: %o', change => {
+  ])('allows exec, attach and port-forward unless the context is read-only: %o', change => {
     expect(() => refuseChannels(asked(change), false)).not.toThrow()
     expect(() => refuseChannels(asked(change), true)).toThrow(/is read-only/)
   })
@@ -292,7 +292,7 @@ describe('connections', () => {
       ],
     },
     { path: `${pods}/x/attach`, query: [['command', 'sh']] },
-  ])('lead to nothing else: %o', change => {
+  ])('blocks other paths and parameters: %o', change => {
     expect(() => refuseChannels(asked(change), false)).toThrow(/only to Pods/)
   })
 })

@@ -29,7 +29,7 @@ it.each([
   expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
 })
 
-it('refuses a gzip bomb and oversized data', () => {
+it('rejects a gzip bomb and oversized data', () => {
   const bomb = Buffer.concat(Array(200).fill(gzipSync(Buffer.alloc(10_000_000))))
   expect(() => decode(twice(bomb))).toThrow('the decompressed release exceeds the limit of 32')
   expect(() => decode('A'.repeat(releaseLimits.stored + 4))).toThrow(
@@ -44,7 +44,7 @@ it.each([
   ['100 levels of nesting', `${'['.repeat(100)}${']'.repeat(100)}`],
   ['16,000,000 characters of indentation', `${'['.repeat(90)}${'1,'.repeat(100_000)}1${']'.repeat(90)}`],
   ['1,000,000 lines', JSON.stringify('\n'.repeat(releaseLimits.lines + 1))],
-])('refuses a small release that expands to more than %s', (limit, config) => {
+])('rejects a small release that expands to more than %s', (limit, config) => {
   expect(() => decode(withConfig(config))).toThrow(
     `Cannot read Secret web.v1: the release exceeds the limit of ${limit}.`,
   )

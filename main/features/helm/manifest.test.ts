@@ -11,7 +11,7 @@ it('hides a Secret that merges into the next object because a separator is missi
 it.each([
   ['50,000 documents', '---\n'.repeat(50_001)],
   ['600,000 keys and values', `---\n[${'1,'.repeat(1000)}]\n`.repeat(600)],
-])('refuses a manifest with more than %s', (limit, manifest) => {
+])('rejects a manifest with more than %s', (limit, manifest) => {
   expect(() => manifestObjects(manifest)).toThrow(`its manifest exceeds the limit of ${limit}.`)
 })
 

@@ -77,7 +77,7 @@ it('reads duplicate keys as Helm does, skips empty documents and counts invalid 
   expect(invalidDocuments).toBe(2)
 })
 
-it('hides Secret data that the description of a failed upgrade quotes', () => {
+it('hides Secret data quoted in the description of a failed upgrade', () => {
   const description = `Upgrade "web" failed: cannot patch: {"password":"${btoa('s3cret-pw')}"} s3cret-user`
   expect(detailsOf(releaseOf(document(secret('s3cret-pw')), { info: { description } })).description).toBe(
     'Upgrade "web" failed: cannot patch: {"password":"(hidden)"} (hidden)',

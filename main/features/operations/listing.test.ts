@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { listKind } from './listing.ts'
 import type { Setup } from './targets.ts'
 
-it('what is beyond the objects that are read is counted, where the server does not say how many', async () => {
+it('counts objects beyond the limit when the server omits remainingItemCount', async () => {
   const all = Array.from({ length: 1700 }, (_, index) => ({ metadata: { name: `p${index}` } }))
   const request = async ({ query }: { query: { limit: number; continue?: string } }) => {
     const from = Number(query.continue ?? 0)

@@ -12,11 +12,11 @@ import { askedBy, replaceIfUnchanged } from './patches.ts'
 import { restartConsequences } from './rollouts.ts'
 import { sideEffects } from './scale.ts'
 
-describe('a field is set only where it is as it was read', () => {
+describe('replaceIfUnchanged', () => {
   const object = { spec: { a: { 'x/y~z': 1 }, none: null } }
   it.each([
     [
-      'present',
+      'replaces an existing field',
       ['spec', 'a', 'x/y~z'],
       2,
       [
@@ -25,7 +25,7 @@ describe('a field is set only where it is as it was read', () => {
       ],
     ],
     [
-      'absent',
+      'adds a missing field',
       ['spec', 'b'],
       2,
       [
@@ -34,7 +34,7 @@ describe('a field is set only where it is as it was read', () => {
       ],
     ],
     [
-      'removed',
+      'removes a field',
       ['spec', 'a'],
       undefined,
       [
@@ -42,14 +42,14 @@ describe('a field is set only where it is as it was read', () => {
         { op: 'remove', path: '/spec/a' },
       ],
     ],
-    ['removed where it is not', ['spec', 'b'], undefined, []],
+    ['skips removing a missing field', ['spec', 'b'], undefined, []],
   ] as const)('%s', (_name, path, after, steps) => {
     expect(replaceIfUnchanged(object, path, after)).toEqual(steps)
   })
 })
 
-describe('what a patch asks for', () => {
-  it('is what it sets, and what it removes', () => {
+describe('getPatchIntent', () => {
+  it('returns the fields that a JSON patch sets and removes', () => {
     const steps = [
       { op: 'test', path: '/spec/a', value: 1 },
       { op: 'add', path: '/spec/a', value: 2 },
@@ -62,7 +62,7 @@ describe('what a patch asks for', () => {
     })
   })
 
-  it('is the patch itself where it is a merge patch, whose nulls remove', () => {
+  it('treats nulls and delete directives in a merge patch as removals', () => {
     const env = [
       { name: 'A', value: 'x', valueFrom: null },
       { name: 'B', $patch: 'delete' },
@@ -86,20 +86,20 @@ describe('taints', () => {
   ]
   it.each([
     [
-      'one of the same key and effect is changed in its place',
+      'updates a taint with the same key and effect in place',
       [{ key: 'a', value: '2', effect: 'NoSchedule' }],
       [],
       [{ key: 'a', value: '2', effect: 'NoSchedule' }, before[1], before[2]],
     ],
-    ['an equal one stays as it is', [{ key: 'a', value: '1', effect: 'NoSchedule' }], [], before],
+    ['leaves an identical taint unchanged', [{ key: 'a', value: '1', effect: 'NoSchedule' }], [], before],
     [
-      'a new one comes last',
+      'appends a new taint',
       [{ key: 'c', value: '', effect: 'NoExecute' }],
       [],
       [...before, { key: 'c', effect: 'NoExecute' }],
     ],
-    ['all of a key are removed', [], [{ key: 'a', effect: '' }], [before[2]]],
-    ['one of a key is removed', [], [{ key: 'a', effect: 'NoExecute' }], [before[0], before[2]]],
+    ['removes all taints with a key', [], [{ key: 'a', effect: '' }], [before[2]]],
+    ['removes a taint by key and effect', [], [{ key: 'a', effect: 'NoExecute' }], [before[0], before[2]]],
   ] as const)('%s', (_rule, set, remove, after) => {
     expect(changedTaints(before, { set: [...set], remove: [...remove] })).toEqual(after)
   })
@@ -114,12 +114,12 @@ describe('taints', () => {
     [{ key: 'other', operator: 'Exists' }, false],
     [{ value: 'v' }, false],
     [{ key: 'k', operator: 'Exists', tolerationSeconds: 300 }, false],
-  ])('%j keeps a pod where it is: %s', (toleration, stays) => {
+  ])('%j tolerates the taint indefinitely: %s', (toleration, stays) => {
     expect(tolerates({ spec: { tolerations: [toleration] } }, taint)).toBe(stays)
   })
 })
 
-describe('names and values that the server would refuse are refused with its rule', () => {
+describe('key and value validation', () => {
   it.each([
     ['labels', { ok: 'yes', 'example.com/also': '' }, null],
     ['labels', { 'a b': '' }, /Key "a b": name part must consist/],
@@ -148,7 +148,7 @@ describe('keys', () => {
     },
   })
 
-  it('are listed with their size and what they hold, whichever field they stand in', () => {
+  it('lists the size and format of keys in data and binaryData', () => {
     expect(keysOf(config)).toEqual([
       { key: 'binary', bytes: 3, form: 'binary', isSecret: false },
       { key: 'odd', bytes: 4, form: 'text', isSecret: false },
@@ -158,11 +158,11 @@ describe('keys', () => {
     expect([...valueOfKey(config, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
   })
 
-  it.each(['constructor', '__proto__', 'no'])('%s is no key', key => {
+  it.each(['constructor', '__proto__', 'no'])('throws for the missing key %s', key => {
     expect(() => valueOfKey(config, key)).toThrow(/not found in ConfigMap/)
   })
 
-  it('are of ConfigMaps and Secrets only', () => {
+  it('rejects kinds other than ConfigMap and Secret', () => {
     expect(() => keysOf(targetFixture('Pod'))).toThrow(/Only ConfigMaps and Secrets/)
   })
 })
@@ -176,14 +176,19 @@ describe('deletion', () => {
     ['a Deployment', of('apps', 'Deployment'), null, 'Background'],
     ['a Job', of('batch', 'Job'), null, 'Orphan'],
     ['a ReplicationController', of('', 'ReplicationController'), null, 'Orphan'],
-    ['a Job, as wished', of('batch', 'Job'), 'Foreground', 'Foreground'],
-    ['what is orphaned already', of('apps', 'Deployment', ['orphan']), null, 'Orphan'],
-    ['what goes in the foreground already', of('batch', 'Job', ['foregroundDeletion']), null, 'Foreground'],
-  ] as const)('of %s propagates as the server has it', (_name, target, wished, propagation) => {
+    ['a Job with an explicit policy', of('batch', 'Job'), 'Foreground', 'Foreground'],
+    ['an object with the orphan finalizer', of('apps', 'Deployment', ['orphan']), null, 'Orphan'],
+    [
+      'an object with the foregroundDeletion finalizer',
+      of('batch', 'Job', ['foregroundDeletion']),
+      null,
+      'Foreground',
+    ],
+  ] as const)("uses the API server's propagation policy for %s", (_name, target, wished, propagation) => {
     expect(effectivePropagation(target, wished)).toBe(propagation)
   })
 
-  it('names kinds with their numbers, the most first', () => {
+  it('formats counts by kind, largest first', () => {
     const pods = Array.from({ length: 3 }, () => ({ kind: 'Pod' }))
     expect(kindsIn([{ kind: 'ReplicaSet' }, ...pods])).toBe('3 Pods and 1 ReplicaSet')
     expect(kindsIn([{ kind: 'Ingress' }, { kind: 'Ingress' }])).toBe('2 Ingresses')
@@ -194,20 +199,20 @@ describe('finalizers', () => {
   it.each([
     ['kubernetes.io/pvc-protection', /PVC protection controller/],
     ['external-attacher/ebs-csi-aws-com', /external attacher of CSI driver ebs\.csi\.aws\.com/],
-  ])('%s is known', (name, owner) => {
+  ])('recognizes %s', (name, owner) => {
     expect(knownFinalizer(name)?.owner).toMatch(owner)
   })
 
-  it.each(['constructor', 'example.com/own'])('%s is not', name => {
+  it.each(['constructor', 'example.com/own'])('does not recognize %s', name => {
     expect(knownFinalizer(name)).toBeNull()
   })
 
-  it('have the name of their owner in theirs, perhaps', () => {
+  it('extracts owner keywords from a finalizer name', () => {
     expect(wordsOf('finalizers.widgets.acme.com/cleanup')).toEqual(['widgets', 'acme', 'cleanup'])
   })
 })
 
-it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('a Job of %s has a name that fits', name => {
+it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('generates a valid Job name for %s', name => {
   const made = jobNameFor(name, Date.UTC(2026, 0, 1))
   expect(made.length).toBeLessThanOrEqual(63)
   expect(made).toMatch(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/)
@@ -222,7 +227,7 @@ it.each([
     { updateStrategy: { rollingUpdate: { partition: 2 } } },
     /below spec.updateStrategy.rollingUpdate.partition/,
   ],
-])('of a changed template with %j one thing is said', (spec, text) => {
+])('reports one consequence for a template change with %j', (spec, text) => {
   expect(restartConsequences([targetFixture('Deployment', { spec })])).toMatchObject([
     { text: expect.stringMatching(text) },
   ])
@@ -232,13 +237,16 @@ it.each([
   ['Delete', 2, ['danger']],
   ['Delete', 4, []],
   ['Retain', 0, []],
-])('scaling says where data is lost: whenScaled %s, from 3 to %i', (whenScaled, replicas, said) => {
-  const spec = {
-    replicas: 3,
-    volumeClaimTemplates: [{}],
-    persistentVolumeClaimRetentionPolicy: { whenScaled },
-  }
-  expect(
-    sideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
-  ).toEqual(said)
-})
+])(
+  'warns about data loss only if PVCs are deleted: whenScaled %s, from 3 to %i',
+  (whenScaled, replicas, said) => {
+    const spec = {
+      replicas: 3,
+      volumeClaimTemplates: [{}],
+      persistentVolumeClaimRetentionPolicy: { whenScaled },
+    }
+    expect(
+      sideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
+    ).toEqual(said)
+  },
+)

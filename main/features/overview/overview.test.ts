@@ -161,7 +161,7 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
   const look = (): Overview => {
     clock.advance(600)
     const value = view.take()
-    if (value === undefined) throw new Error('nothing new')
+    if (value === undefined) throw new Error('expected a new value')
     return value
   }
   return { clock, watches, discovery, handlers, view, look, notified: () => notified }
@@ -169,7 +169,7 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
 
 const podColumns = ['Name', 'Ready', 'Status', 'Restarts', 'Age']
 
-test('pods are counted by state with the filter that shows exactly them, the worst first', () => {
+test('counts Pods by state, worst first, with a matching filter', () => {
   const { watches, look } = setup()
   watches.rows('pods', podColumns, [
     ['a', '1/1', 'Running'],
@@ -189,7 +189,7 @@ test('pods are counted by state with the filter that shows exactly them, the wor
   ])
 })
 
-test('a change of one pod moves it from one number to another, and a list takes away what is gone', () => {
+test('updates the counts when a Pod changes or disappears in a relist', () => {
   const { watches, look } = setup()
   watches.rows('pods', podColumns, [
     ['a', '1/1', 'Running'],
@@ -205,7 +205,7 @@ test('a change of one pod moves it from one number to another, and a list takes 
   expect(look().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([['Running', 1]])
 })
 
-test('counts Deployments by health, with those scaled to zero apart', () => {
+test('counts Deployments by health and lists those scaled to zero separately', () => {
   const { watches, look } = setup()
   const deployment = (name: string, readyReplicas: number, replicas: number): KubeObject => ({
     apiVersion: 'apps/v1',
@@ -236,7 +236,7 @@ test('sends at most two values a second after the first two seconds', () => {
   expect(notified() - before).toBeGreaterThanOrEqual(9)
 })
 
-test('nodes say state, roles, version and pressure as kubectl prints them', () => {
+test('reports node status, roles and pressure as kubectl prints them', () => {
   const { watches, look } = setup()
   const node = (name: string, ready: string, more: object = {}, conditions: object[] = []) =>
     ({
@@ -272,7 +272,7 @@ test('nodes say state, roles, version and pressure as kubectl prints them', () =
   ])
 })
 
-test('what is denied is named, and where namespaces may be read they stand for the rest', () => {
+test('reports a forbidden list and falls back to readable namespaces', () => {
   const { watches, look } = setup()
   const error = {
     kind: 'denied',
@@ -292,7 +292,7 @@ test('what is denied is named, and where namespaces may be read they stand for t
   expect([...watches.open.keys()].filter(key => key.startsWith('pods '))).toEqual([])
 })
 
-test('a kind that is not served is said to be so, and followed once it is', () => {
+test('reports an unserved kind and watches it once it is served', () => {
   const { watches, discovery, look } = setup()
   expect(look().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
   discovery.set({ ...discovery.get(), resources: [...kinds, info('batch', 'jobs', 'Job')] })
@@ -335,7 +335,7 @@ test('closing the view releases every watch and every timer', async () => {
   expect(clock.timers.size).toBe(0)
 })
 
-test('objects of any shape are read without a fault', () => {
+test('tolerates malformed objects', () => {
   const { watches, look } = setup()
   const odd = [
     null,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { handedBy, parseHanded } from './argv.ts'
 
-it('links and paths are told apart, relative paths start from the working directory', () => {
+it('separates links from paths and resolves relative paths', () => {
   const args = ['dump.yaml', '/tmp/config', 'gatehouse://c/prod', '../up', 'file:///tmp/with%20space.yaml']
   expect(handedBy(args, '/home/ada/here')).toEqual({
     links: ['gatehouse://c/prod'],
@@ -16,11 +16,11 @@ it.each([
   '',
   'https://example.org/a.yaml',
   'file://other-host/share',
-])('the argument %j asks for nothing', arg => {
+])('ignores the argument %j', arg => {
   expect(handedBy([arg], '/home/ada')).toEqual({ links: [], paths: [] })
 })
 
-it('no more than fifty of each are taken', () => {
+it('accepts at most 50 paths', () => {
   expect(
     handedBy(
       Array.from({ length: 900 }, (_, index) => `f${index}`),
@@ -30,11 +30,11 @@ it('no more than fifty of each are taken', () => {
 })
 
 it.each([null, 'x', [], {}, { links: ['a'] }, { links: 'a', paths: [] }, { links: [1], paths: [] }])(
-  'a second instance that hands over %j is ignored',
+  'rejects malformed data from a second instance: %j',
   value => expect(parseHanded(value)).toBeNull(),
 )
 
-it('a second instance hands over absolute paths only', () => {
+it('accepts only absolute paths from a second instance', () => {
   expect(parseHanded({ links: ['gatehouse://'], paths: ['/a', 'b'], more: 1 })).toEqual({
     links: ['gatehouse://'],
     paths: ['/a'],

@@ -5,60 +5,80 @@ const laptop = { x: 0, y: 0, width: 1920, height: 1040 }
 const left = { x: -2560, y: -200, width: 2560, height: 1400 }
 const was = { x: 100, y: 80, width: 1200, height: 800 }
 
-describe('the window opens', () => {
+describe('initial window geometry', () => {
   it.each([
-    ['of the usual size the first time', null, [laptop], { width: 1400, height: 900, isMaximised: false }],
     [
-      'no larger than a small display',
+      'uses the default size on first launch',
+      null,
+      [laptop],
+      { width: 1400, height: 900, isMaximised: false },
+    ],
+    [
+      'shrinks to fit a small display',
       null,
       [{ x: 0, y: 0, width: 1280, height: 720 }],
       { width: 1280, height: 720, isMaximised: false },
     ],
-    ['as it was left', { bounds: was, isMaximised: false }, [laptop], { ...was, isMaximised: false }],
-    ['maximised as it was left', { bounds: was, isMaximised: true }, [laptop], { ...was, isMaximised: true }],
     [
-      'on the display to the left',
+      'restores the saved bounds',
+      { bounds: was, isMaximised: false },
+      [laptop],
+      { ...was, isMaximised: false },
+    ],
+    [
+      'restores the maximized state',
+      { bounds: was, isMaximised: true },
+      [laptop],
+      { ...was, isMaximised: true },
+    ],
+    [
+      'restores a position on a secondary display',
       { bounds: { ...was, x: -2000 }, isMaximised: false },
       [laptop, left],
       { ...was, x: -2000, isMaximised: false },
     ],
     [
-      'where the system likes, when its display is gone',
+      'drops the position if its display was removed',
       { bounds: { ...was, x: -2000 }, isMaximised: true },
       [laptop],
       { width: 1200, height: 800, isMaximised: true },
     ],
     [
-      'where the system likes, when only a sliver would show',
+      'drops the position if the window would be mostly off screen',
       { bounds: { ...was, x: 1850 }, isMaximised: false },
       [laptop],
       { width: 1200, height: 800, isMaximised: false },
     ],
     [
-      'where the system likes, when its title would be above the display',
+      'drops the position if the title bar would be off screen',
       { bounds: { ...was, y: -300 }, isMaximised: false },
       [laptop],
       { width: 1200, height: 800, isMaximised: false },
     ],
     [
-      'no smaller than its views allow',
+      'enforces the minimum size',
       { bounds: { x: 5, y: 5, width: 300, height: 200 }, isMaximised: false },
       [laptop],
       { x: 5, y: 5, width: 640, height: 480, isMaximised: false },
     ],
     [
-      'with a minimum size that fits a tiny display',
+      'lowers the minimum size on a tiny display',
       null,
       [{ x: 0, y: 0, width: 600, height: 400 }],
       { width: 600, height: 400, minWidth: 600, minHeight: 400, isMaximised: false },
     ],
     [
-      'above the taskbar of a 1920×1080 screen at 150%',
+      'fits above the taskbar of a 1920×1080 screen at 150%',
       null,
       [{ x: 0, y: 0, width: 1280, height: 672 }],
       { width: 1280, height: 672, isMaximised: false },
     ],
-    ['even when no display is told', null, [], { width: 1400, height: 900, isMaximised: false }],
+    [
+      'uses the default size if no display is reported',
+      null,
+      [],
+      { width: 1400, height: 900, isMaximised: false },
+    ],
   ] as const)('%s', (_rule, state, displays, place) =>
     expect(placeOf(state, displays)).toEqual({ minWidth: 640, minHeight: 480, ...place }),
   )
@@ -75,7 +95,7 @@ it.each([
   ],
 ])('cascade %s', (_name, from, bounds) => expect(cascade(from, [laptop, left]).bounds).toEqual(bounds))
 
-describe('a file that holds no state counts as none', () => {
+describe('ignores an invalid state file', () => {
   it.each([
     '',
     'null',
@@ -87,7 +107,7 @@ describe('a file that holds no state counts as none', () => {
   ])('%j', text => expect(parseWindowState(text)).toBeNull())
 })
 
-it('a state goes through its text unchanged', () => {
+it('round-trips the state through JSON', () => {
   const state = { bounds: was, isMaximised: true }
   expect(parseWindowState(JSON.stringify(state))).toEqual(state)
 })

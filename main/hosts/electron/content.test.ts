@@ -16,18 +16,18 @@ kind: Config
 users: []
 `
 
-describe('a kubeconfig is told by its content', () => {
+describe('detects a kubeconfig', () => {
   it.each([
     ['as kubectl writes it', config],
     ['with a byte order mark and CRLF', `\uFEFF${config.replaceAll('\n', '\r\n')}`],
-    ['after a document mark', `---\n${config}`],
+    ['after a document separator', `---\n${config}`],
     ['without kind and version', config.replace('kind: Config\n', '').replace('apiVersion: v1\n', '')],
     ['with quoted keys', '"kind": "Config"\n"apiVersion": \'v1\'\n'],
-    ['with a comment behind', 'kind: Config # ours\n'],
+    ['with a trailing comment', 'kind: Config # ours\n'],
     ['as JSON', JSON.stringify({ kind: 'Config', apiVersion: 'v1', clusters: [{ kind: 'x' }] }, null, 2)],
     ['as JSON without a kind', JSON.stringify({ clusters: [{ name: 'a' }], users: [], contexts: [] })],
     [
-      'as JSON that is cut',
+      'as truncated JSON',
       JSON.stringify({ clusters: [{ name: 'a', cluster: { server: 'x'.repeat(300) } }], contexts: [] })
         .replace('{', '{"kind":"Config",')
         .slice(0, 120),
@@ -35,7 +35,7 @@ describe('a kubeconfig is told by its content', () => {
   ])('%s', (_what, text) => expect(contentOf(bytes(text))).toBe('kubeconfig'))
 })
 
-describe('everything else is objects', () => {
+describe('treats other files as objects', () => {
   it.each([
     ['an object', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n'],
     ['a List', 'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Config\nkind: List\n'],
@@ -51,6 +51,6 @@ describe('everything else is objects', () => {
     ['gzip', [0x1f, 0x8b, 8, 0]],
     ['zip', [0x50, 0x4b, 3, 4]],
     ['tar', [...Array.from({ length: 257 }, () => 0), ...bytes('ustar')]],
-    ['bytes that are no text', [0xff, 0xfe, 0x00, 0x80]],
+    ['binary data', [0xff, 0xfe, 0x00, 0x80]],
   ])('%s', (_what, head) => expect(contentOf(Uint8Array.from(head))).toBe('objects'))
 })

@@ -40,7 +40,7 @@ const take = async (...steps: readonly { links?: readonly string[]; paths?: read
   return { asked, refused }
 }
 
-it('files that come one by one are one request, kubeconfigs and objects apart', async () => {
+it('batches files into one request per file type', async () => {
   const { asked, refused } = await take(
     { paths: ['a.yaml'] },
     { paths: ['config'] },
@@ -53,12 +53,12 @@ it('files that come one by one are one request, kubeconfigs and objects apart', 
   ])
 })
 
-it('the same file twice is one', async () => {
+it('deduplicates paths', async () => {
   const { asked } = await take({ paths: ['a.yaml', 'a.yaml'] })
   expect(asked).toMatchObject([{ paths: [join(folder, 'a.yaml')] }])
 })
 
-it('a file that is not there is said, and the others are opened', async () => {
+it('reports a missing file and opens the rest', async () => {
   const { asked, refused } = await take({ paths: ['none.yaml', 'a.yaml'] })
   expect(asked).toHaveLength(1)
   expect(refused).toEqual([`Cannot open “${join(folder, 'none.yaml')}”: file not found.`])
@@ -67,14 +67,14 @@ it('a file that is not there is said, and the others are opened', async () => {
 it.each([
   ['links', { links: Array.from({ length: 50 }, (_, index) => `gatehouse://evil/${index}`) }],
   ['files', { paths: Array.from({ length: 50 }, (_, index) => `none-${index}`) }],
-])('fifty bad %s are said once', async (_what, handed) => {
+])('reports 50 invalid %s in one error', async (_what, handed) => {
   const { refused } = await take(handed)
   expect(refused).toHaveLength(1)
   expect(refused[0]?.split('\n')).toHaveLength(6)
   expect(refused[0]).toContain('45 more files or links could not be opened.')
 })
 
-it('a link goes to the page as its address; what is no link is refused in words', async () => {
+it('converts a valid link to a route and reports an invalid link', async () => {
   const { asked, refused } = await take({ links: ['gatehouse://c/prod', 'gatehouse://evil'] })
   expect(asked).toEqual([{ type: 'link', address: '#/c/prod' }])
   expect(refused).toEqual(['“gatehouse://evil” is not a valid Gatehouse link.'])

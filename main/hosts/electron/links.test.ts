@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { addressOfLink } from './links.ts'
 
-describe('links that are addresses of the page', () => {
+describe('converts valid links to routes', () => {
   it.each([
     ['gatehouse://', '#/'],
     ['gatehouse:///', '#/'],
@@ -24,28 +24,28 @@ describe('links that are addresses of the page', () => {
   ])('%s', (link, address) => expect(addressOfLink(link)).toBe(address))
 })
 
-describe('what is no link of ours is refused', () => {
+describe('rejects invalid links', () => {
   it.each([
     ['another scheme', 'https://c/prod'],
-    ['a scheme that begins like ours', 'gatehouse-evil://c/prod'],
+    ['a scheme with the same prefix', 'gatehouse-evil://c/prod'],
     ['no authority part', 'gatehouse:c/prod'],
     ['script', 'javascript:alert(1)//gatehouse://c/prod'],
-    ['another place', 'gatehouse://x/prod'],
+    ['an unknown path prefix', 'gatehouse://x/prod'],
     ['no context', 'gatehouse://c'],
     ['an empty segment', 'gatehouse://c/prod//pods'],
     ['a fragment', 'gatehouse://c/prod#/c/other'],
     ['a user', 'gatehouse://me@c/prod'],
     ['a port', 'gatehouse://c:80/prod'],
     ['broken escapes', 'gatehouse://c/%E0%A4%A'],
-    ['half an escape', 'gatehouse://c/prod%2'],
+    ['a truncated escape', 'gatehouse://c/prod%2'],
     ['a line break', 'gatehouse://c/prod%0Apods'],
     ['a raw line break', 'gatehouse://c/prod\npods'],
-    ['a null', 'gatehouse://c/prod%00'],
+    ['a null byte', 'gatehouse://c/prod%00'],
     ['spaces', 'gatehouse://c/prod --inspect'],
     ['quotes', 'gatehouse://c/"prod"'],
     ['markup', 'gatehouse://c/<b>'],
     ['backslashes', 'gatehouse://c\\prod'],
-    ['a query on a place that has none', 'gatehouse://settings?theme=dark'],
-    ['more than any address needs', `gatehouse://c/${'x'.repeat(9000)}`],
+    ['a query on the settings route', 'gatehouse://settings?theme=dark'],
+    ['an overlong link', `gatehouse://c/${'x'.repeat(9000)}`],
   ])('%s', (_what, link) => expect(addressOfLink(link)).toBeNull())
 })

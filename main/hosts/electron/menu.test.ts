@@ -46,32 +46,32 @@ const rolesOf = (entries: readonly MenuEntry[]) =>
   flat(entries).flatMap(entry => (entry.type === 'role' ? [entry.role] : []))
 
 describe.each(['darwin', 'win32', 'linux'] as const)('on %s', platform => {
-  it('every command is in the menu once', () => {
+  it('lists every command exactly once', () => {
     const commands = flat(menuOn(platform)).flatMap(entry =>
       entry.type === 'command' ? [entry.command] : [],
     )
     expect([...commands].sort()).toEqual([...hostCommands].sort())
   })
 
-  it('no keys stand for two things, those of the system included', () => {
+  it('has no duplicate accelerators, including role defaults', () => {
     const keys = flat(menuOn(platform, false)).flatMap(keysOf)
     expect(new Set(keys).size).toBe(keys.length)
   })
 
-  it('text can be edited by the menu, and the program ended', () => {
+  it('includes the edit, quit and about roles', () => {
     expect(rolesOf(menuOn(platform))).toEqual(
       expect.arrayContaining(['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll', 'quit', 'about']),
     )
   })
 
-  it('reload and developer tools are for development', () => {
+  it('shows reload and developer tools only in development', () => {
     expect(rolesOf(menuOn(platform))).not.toContain('toggleDevTools')
     expect(rolesOf(menuOn(platform))).not.toContain('reload')
     expect(rolesOf(menuOn(platform, false))).toEqual(expect.arrayContaining(['reload', 'toggleDevTools']))
   })
 })
 
-it('macOS has the menu of the application first, with what belongs there', () => {
+it('puts the application menu first on macOS', () => {
   const first = menuOn('darwin')[0]
   expect(first).toMatchObject({ type: 'submenu', label: 'Gatehouse' })
   expect(rolesOf(first?.type === 'submenu' ? first.entries : [])).toEqual(

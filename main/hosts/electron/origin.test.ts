@@ -9,11 +9,11 @@ it.each([
   ['https://gatehouse/', false],
   ['file:///index.html', false],
   ['about:blank', false],
-])('messages and navigation of %s count as ours: %s', (url, expected) => {
+])('treats %s as an app URL: %s', (url, expected) => {
   expect(isOurPage(url)).toBe(expected)
 })
 
-describe('the page loads nothing of a network', () => {
+describe('blocks external resources', () => {
   it.each([
     ['app://gatehouse/assets/index.js', true],
     ['data:image/png;base64,AAAA', true],
@@ -26,7 +26,7 @@ describe('the page loads nothing of a network', () => {
     ['devtools://devtools/bundled/inspector.html', false],
   ])('%s: %s', (url, expected) => expect(mayLoad(url, false)).toBe(expected))
 
-  it('developer tools load their own pages where they are there', () => {
+  it('allows devtools URLs when developer tools are enabled', () => {
     expect(mayLoad('devtools://devtools/bundled/inspector.html', true)).toBe(true)
     expect(mayLoad('https://example.org/', true)).toBe(false)
   })
@@ -41,7 +41,7 @@ it.each([
   'openExternal',
   'fileSystem',
   'unknown',
-])('the permission %s is refused', permission => expect(isPermitted(permission)).toBe(false))
+])('denies the %s permission', permission => expect(isPermitted(permission)).toBe(false))
 
 it.each([
   ['http://127.0.0.1:8080/', 8080],
@@ -55,6 +55,6 @@ it.each([
   ['http://localhost.evil.example:8080/', null],
   ['file://127.0.0.1:8080/', null],
   ['http://127.0.0.1:08080/', null],
-])('the forwarded page of %s is that of port %s', (url, port) => expect(forwardedPort(url)).toBe(port))
+])('parses the loopback port of %s as %s', (url, port) => expect(forwardedPort(url)).toBe(port))
 
-it('copying text is permitted', () => expect(isPermitted('clipboard-sanitized-write')).toBe(true))
+it('allows writing to the clipboard', () => expect(isPermitted('clipboard-sanitized-write')).toBe(true))

@@ -23,13 +23,13 @@ it.each([
   ['app://gatehouse/%2e%2e/%2e%2e/etc/passwd', 404],
   ['app://gatehouse/..%2f..%2fetc%2fpasswd', 404],
   ['app://elsewhere/index.html', 404],
-])('%s is answered with %i', async (url, status) => expect(await statusOf(url)).toBe(status))
+])('responds to %s with %i', async (url, status) => expect(await statusOf(url)).toBe(status))
 
-it('nothing but reading is answered', async () => {
+it('rejects POST requests', async () => {
   expect(await statusOf('app://gatehouse/index.html', 'POST')).toBe(405)
 })
 
-it('the page may connect to nothing, and its policy holds no wildcard', async () => {
+it('sends a CSP that blocks connections and has no wildcards', async () => {
   const { headers } = await answerPage(folder, 'app://gatehouse/index.html', 'GET')
   const policy = headers['content-security-policy'] ?? ''
   expect(policy).toContain("default-src 'none'")

@@ -13,13 +13,13 @@ function setup(platform: NodeJS.Platform, work: readonly string[]) {
   return { guard: new QuitGuard({ platform, activeWork: () => work, confirm, quit }), confirm, quit, respond }
 }
 
-it('quits without a question when nothing is active', () => {
+it('quits without prompting when nothing is active', () => {
   const { guard, confirm } = setup('linux', [])
   expect([guard.mayQuit(), guard.isQuitting]).toEqual([true, true])
   expect(confirm).not.toHaveBeenCalled()
 })
 
-it('asks one question at a time, asks again after Cancel, and quits after confirmation', async () => {
+it('shows one prompt at a time, prompts again after Cancel, and quits after confirmation', async () => {
   const { guard, confirm, quit, respond } = setup('linux', ['Terminal'])
   expect([guard.mayQuit(), guard.mayQuit(), guard.mayCloseLastWindow()]).toEqual([false, false, false])
   expect(confirm).toHaveBeenCalledExactlyOnceWith(['Terminal'])
@@ -51,7 +51,7 @@ it('keeps running without windows on macOS, and still asks before quitting', () 
   expect(guard.mayQuit()).toBe(false)
 })
 
-it('lets a shutdown through while the question is open', () => {
+it('allows a shutdown while the prompt is open', () => {
   const { guard, quit } = setup('linux', ['Terminal'])
   guard.mayQuit()
   guard.quitWithoutAsking()

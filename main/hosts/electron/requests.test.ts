@@ -3,7 +3,7 @@ import { RequestQueue } from './requests.ts'
 
 const link = (address: string) => ({ type: 'link', address }) as const
 
-it('requests wait in the order of asking until they are answered', () => {
+it('keeps requests in order until they are acknowledged', () => {
   const queue = new RequestQueue()
   queue.add(link('#/c/a'))
   queue.add({ type: 'files', paths: ['/x'], as: 'objects' })
@@ -15,7 +15,7 @@ it('requests wait in the order of asking until they are answered', () => {
   expect(queue.pending.get()).toEqual([second])
 })
 
-it('what waits already is not asked twice, but is asked again once answered', () => {
+it('ignores a duplicate until the pending request is acknowledged', () => {
   const queue = new RequestQueue()
   queue.add(link('#/c/a'))
   queue.add(link('#/c/a'))
@@ -25,14 +25,14 @@ it('what waits already is not asked twice, but is asked again once answered', ()
   expect(queue.pending.get()).toHaveLength(1)
 })
 
-it('no heap grows while the page is away, and ids are never used twice', () => {
+it('caps the queue and assigns unique IDs', () => {
   const queue = new RequestQueue()
   for (let index = 0; index < 500; index++) queue.add(link(`#/c/${index}`))
   expect(queue.pending.get().length).toBeLessThanOrEqual(20)
   expect(new Set(queue.pending.get().map(({ id }) => id)).size).toBe(queue.pending.get().length)
 })
 
-it('commands go with the page they were meant for; links and files wait for the next one', () => {
+it('dropCommands keeps pending links', () => {
   const queue = new RequestQueue()
   queue.add({ type: 'command', command: 'palette' })
   queue.add(link('#/c/a'))

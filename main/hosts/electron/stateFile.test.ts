@@ -8,7 +8,7 @@ const folder = mkdtempSync(join(tmpdir(), 'window-files-'))
 const files = new WindowFiles(folder, { error: message => expect.unreachable(message) })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-it('reads the position of a single-window release as window 0', () => {
+it('reads the legacy window.json as window 0', () => {
   const released = { bounds: { x: 1, y: 2, width: 1200, height: 800 }, isMaximised: true }
   const other = { ...released, isMaximised: false }
   writeFileSync(join(folder, 'window.json'), JSON.stringify(released))

@@ -4,7 +4,7 @@ import { browserHostHandlers } from './host-handlers.ts'
 
 const signal = new AbortController().signal
 
-it('in a browser nothing is handed over from outside: one empty answer, and no more', async () => {
+it('emits a single empty list of host requests', async () => {
   let notified = 0
   const handlers = browserHostHandlers({ ask: () => undefined })
   const state = handlers['host.requests']({}, () => {
@@ -16,7 +16,7 @@ it('in a browser nothing is handed over from outside: one empty answer, and no m
   expect(state.take()).toBeUndefined()
 })
 
-it('in a browser no dialog of the system opens, and the reason is said', async () => {
+it('rejects the native file picker with an explanation', async () => {
   const handlers = browserHostHandlers({ ask: () => undefined })
   const error = await handlers['host.pickPaths']({ title: 'x', what: 'files' }, signal).catch(
     (problem: unknown) => problem,
@@ -27,7 +27,7 @@ it('in a browser no dialog of the system opens, and the reason is said', async (
   })
 })
 
-it('a network that is back wakes the engine', async () => {
+it('wakes the engine when the browser comes back online', async () => {
   let asked = 0
   const handlers = browserHostHandlers({
     ask: () => {

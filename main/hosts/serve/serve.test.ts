@@ -67,8 +67,8 @@ const dial = (
 
 const tokenOf = (to: ServeHost): string => new URL(to.address).hash.replace('#token=', '')
 
-describe('files', () => {
-  it('come with the policy, a nonce of their own each time, and nothing cached of the page', async () => {
+describe('static files', () => {
+  it('serves the page uncached, with a CSP and a fresh nonce', async () => {
     const [first, second] = [await get('/'), await get('/index.html')]
     const policy = String(first.headers['content-security-policy'])
     expect(policy).toContain("default-src 'none'")
@@ -89,11 +89,11 @@ describe('files', () => {
     '/secret.key',
     '/none.js',
     '/..\\x.js',
-  ])('outside the page are not there: %s', async path => {
+  ])('returns 404 for %s', async path => {
     expect((await get(path)).status).toBe(404)
   })
 
-  it('are refused to a foreign Host and to other methods', async () => {
+  it('rejects an unknown Host and unsupported methods', async () => {
     expect((await get('/', { host: 'evil.example' })).status).toBe(403)
     expect((await get('/', { host: `evil.example:${host.port}` })).status).toBe(403)
     expect((await get('/', {}, 'POST')).status).toBe(405)
@@ -112,17 +112,14 @@ const raw = (lines: readonly string[]): Promise<string> =>
     socket.on('error', reject)
   })
 
-describe('a request by hand', () => {
+describe('raw requests', () => {
   it.each([
     ['no Host', ['GET / HTTP/1.0']],
     ['an empty Host', ['GET / HTTP/1.1', 'Host:', 'Connection: close']],
-    ['a Host of another port', ['GET / HTTP/1.1', 'Host: 127.0.0.1:1', 'Connection: close']],
-    [
-      'a name that was made to mean loopback',
-      ['GET / HTTP/1.1', 'Host: rebound.example', 'Connection: close'],
-    ],
-    ['all addresses', ['GET / HTTP/1.1', 'Host: 0.0.0.0', 'Connection: close']],
-  ])('with %s gets no page', async (_name, lines) => {
+    ['a Host with a different port', ['GET / HTTP/1.1', 'Host: 127.0.0.1:1', 'Connection: close']],
+    ['a DNS-rebound hostname', ['GET / HTTP/1.1', 'Host: rebound.example', 'Connection: close']],
+    ['the wildcard address', ['GET / HTTP/1.1', 'Host: 0.0.0.0', 'Connection: close']],
+  ])('rejects a request with %s', async (_name, lines) => {
     const answer = await raw(lines)
     expect(answer).toMatch(/^HTTP\/1\.1 40[03]/)
     expect(answer).not.toContain('<title>')
@@ -134,19 +131,19 @@ describe('a request by hand', () => {
     '/./../../etc/passwd',
     '/assets/../../x.js',
     'http://evil.example/',
-  ])('for %s gets no file from outside the page', async path => {
+  ])('returns 404 for the path %s', async path => {
     const answer = await raw([`GET ${path} HTTP/1.1`, `Host: 127.0.0.1:${host.port}`, 'Connection: close'])
     expect(answer).toMatch(/^HTTP\/1\.1 404/)
   })
 
-  it('for a link that leads out of the page’s folder gets nothing of what it leads to', async () => {
+  it('does not serve a file outside the renderer folder', async () => {
     const outside = await mkdtemp(join(tmpdir(), 'outside-'))
     await writeFile(join(outside, 'x.js'), 'secret')
     expect((await get(`/${relative(page, join(outside, 'x.js'))}`)).status).toBe(404)
     await rm(outside, { recursive: true })
   })
 
-  it('is never told more than the page needs: no CORS, no cookies, no framing, no sniffing, no referrer', async () => {
+  it('sets security headers and no CORS headers or cookies', async () => {
     const { headers } = await get('/', { origin: 'http://evil.example' })
     expect(headers['access-control-allow-origin']).toBeUndefined()
     expect(headers['set-cookie']).toBeUndefined()
@@ -157,8 +154,8 @@ describe('a request by hand', () => {
   })
 })
 
-describe('the WebSocket', () => {
-  it('opens once for the token, and again for the session key it was exchanged for', async () => {
+describe('WebSocket', () => {
+  it('accepts the token once, and the session key afterwards', async () => {
     const own = await start()
     const first = await dial(own, { token: tokenOf(own) })
     const { session } = JSON.parse(first) as { session: string }
@@ -171,21 +168,21 @@ describe('the WebSocket', () => {
     ['a wrong token', { token: 'x' }],
     ['an empty token', { token: '' }],
     ['an unknown session', { session: 'x' }],
-    ['no key at all', {}],
-    ['a token that is no text', { token: ['x'] }],
-    ['a session of a prototype', { session: '__proto__' }],
-    ['a message of the protocol before the token', { type: 'cancel', id: 1 }],
+    ['missing credentials', {}],
+    ['a non-string token', { token: ['x'] }],
+    ['a session key of __proto__', { session: '__proto__' }],
+    ['a protocol message before authentication', { type: 'cancel', id: 1 }],
   ])('closes for %s', async (_name, first) => {
     expect(await dial(host, first)).toBe('closed 4401')
   })
 
-  it('closes for a first message larger than any key, unread, and for one that is no JSON', async () => {
+  it('closes if the first message is oversized or malformed', async () => {
     expect(await dial(host, { token: 'x'.repeat(2 * 1024 * 1024) })).toMatch(/closed (1009|1006)/)
     expect(await dial(host, { token: 'x'.repeat(100_000) })).toBe('closed 4401')
     expect(await dial(host, 'token' as unknown as object)).toBe('closed 4401')
   })
 
-  it('hands nothing out before the key: two messages at once are still refused', async () => {
+  it('ignores a valid token sent after an invalid one', async () => {
     const own = await start()
     const got = await new Promise<readonly string[]>(resolve => {
       const heard: string[] = []
@@ -210,18 +207,18 @@ describe('the WebSocket', () => {
     'http://127.0.0.1:PORT.evil.example',
     'null',
     'file://',
-  ])('refuses the origin %s', async origin => {
+  ])('rejects the origin %s', async origin => {
     expect(await dial(host, null, { origin: origin.replace('PORT', String(host.port)) })).toContain('403')
   })
 
-  it('refuses a foreign Origin, a foreign Host and another path', async () => {
+  it('rejects an unknown Origin, Host or path', async () => {
     expect(await dial(host, null, { origin: 'http://evil.example' })).toContain('403')
     expect(await dial(host, null, { host: 'evil.example', origin: 'http://evil.example' })).toContain('403')
     expect(await dial(host, null, { path: '/other' })).toContain('404')
   })
 })
 
-describe('a socket that is reset', () => {
+describe('socket resets', () => {
   const upgrade = (origin: string, version: number): string =>
     [
       'GET /ws HTTP/1.1',
@@ -235,11 +232,11 @@ describe('a socket that is reset', () => {
     ].join('\r\n')
 
   it.each([
-    ['refused for its origin', () => upgrade('http://evil.example', 13)],
-    ['refused for its version', () => upgrade(`http://127.0.0.1:${host.port}`, 99)],
-    ['admitted', () => upgrade(`http://127.0.0.1:${host.port}`, 13)],
-    ['a request', () => `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`],
-  ])('while it is %s harms nobody', async (_name, text) => {
+    ['an upgrade with a bad origin', () => upgrade('http://evil.example', 13)],
+    ['an upgrade with a bad version', () => upgrade(`http://127.0.0.1:${host.port}`, 99)],
+    ['an accepted upgrade', () => upgrade(`http://127.0.0.1:${host.port}`, 13)],
+    ['a plain request', () => `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`],
+  ])('survives a reset during %s', async (_name, text) => {
     const uncaught: unknown[] = []
     const note = (error: unknown): unknown => uncaught.push(error)
     process.on('uncaughtException', note)
@@ -258,7 +255,7 @@ describe('a socket that is reset', () => {
   })
 })
 
-it('a port that is taken is an error that names it', async () => {
+it('names the port in the error if it is in use', async () => {
   await expect(
     serve({ handlers: {} as Handlers, page, port: host.port, log: { error: () => undefined } }),
   ).rejects.toThrow(String(host.port))

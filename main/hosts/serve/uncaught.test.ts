@@ -5,7 +5,7 @@ it.each([
   ['thrown', 'setTimeout(() => { throw new Error("lost") })'],
   ['rejected', 'void Promise.reject(new Error("lost"))'],
   ['an event', 'new (await import("node:events")).EventEmitter().emit("error", new Error("lost"))'],
-])('an error that nothing caught (%s) is logged, and the program goes on', (_name, failing) => {
+])('logs an uncaught error (%s) and keeps running', (_name, failing) => {
   const program = `
     import { reportUncaught } from ${JSON.stringify(new URL('./uncaught.ts', import.meta.url).href)}
     reportUncaught({ error: (message, { error }) => console.log(message, error) })

@@ -16,7 +16,7 @@ import { startSampleLife } from './life.ts'
 import { days, minutes } from './objects.ts'
 
 function present<T>(value: T | null | undefined): T {
-  if (value === null || value === undefined) throw new Error('absent')
+  if (value === null || value === undefined) throw new Error('expected a value')
   return value
 }
 
@@ -26,7 +26,7 @@ const of = (kind: string) => objects.filter(object => object.kind === kind)
 const named = (kind: string, name: string, namespace?: string) =>
   of(kind).find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
 
-describe('the sample', () => {
+describe('sample cluster', () => {
   it('has more than 60 objects of more than 25 kinds, in the namespaces of three teams', () => {
     expect(objects.length).toBeGreaterThan(60)
     expect(new Set(objects.map(({ kind }) => kind)).size).toBeGreaterThan(25)
@@ -34,11 +34,11 @@ describe('the sample', () => {
     expect([...teams].filter(team => team !== undefined).sort()).toEqual(['payments', 'platform', 'shop'])
   })
 
-  it('is the same in every run at the same time', () => {
+  it('is deterministic for a given time', () => {
     expect(sampleObjects(now)).toEqual(objects)
   })
 
-  it('has one object for each kind, namespace and name, each with a UID of its own', () => {
+  it('has unique names and UIDs', () => {
     const keys = objects.map(({ kind, metadata }) => `${kind}|${metadata.namespace}|${metadata.name}`)
     expect(new Set(keys).size).toBe(keys.length)
     const uids = objects.map(({ metadata }) => metadata.uid)
@@ -47,14 +47,14 @@ describe('the sample', () => {
       expect(uid).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/)
   })
 
-  it('names only owners that are there, by their UID', () => {
+  it('has no dangling owner references', () => {
     const byUid = new Map(objects.map(object => [object.metadata.uid, object]))
     for (const { metadata } of objects)
       for (const owner of metadata.ownerReferences ?? [])
         expect(byUid.get(owner.uid)?.metadata.name, `${metadata.name} → ${owner.name}`).toBe(owner.name)
   })
 
-  it('has namespaces for everything namespaced, and nothing younger than now', () => {
+  it('has no missing namespaces or future timestamps', () => {
     const namespaces = new Set(of('Namespace').map(({ metadata }) => metadata.name))
     for (const { metadata } of objects) {
       if (metadata.namespace !== undefined) expect(namespaces).toContain(metadata.namespace)
@@ -62,7 +62,7 @@ describe('the sample', () => {
     }
   })
 
-  it('keeps the history of deployments: several replica sets, one of them with pods', () => {
+  it('keeps old ReplicaSets scaled to zero', () => {
     const sets = of('ReplicaSet').filter(
       ({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'web',
     )
@@ -74,7 +74,7 @@ describe('the sample', () => {
     expect(of('ControllerRevision').length).toBeGreaterThan(5)
   })
 
-  it('says who owns the fields: several managers on what has several', () => {
+  it('records multiple field managers', () => {
     const managers = ({ metadata }: KubeObject) =>
       (metadata.managedFields ?? []).map(({ manager }) => manager)
     expect(managers(named('Deployment', 'web', 'shop') as KubeObject)).toEqual([
@@ -126,8 +126,8 @@ const bundleOf = ({ clientConfig }: Hook) =>
   new X509Certificate(Buffer.from(clientConfig.caBundle ?? '', 'base64'))
 const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / days
 
-describe('its webhooks', () => {
-  it('are eight at least, with one of each fault', () => {
+describe('sample webhooks', () => {
+  it('include at least eight, covering each misconfiguration', () => {
     expect(hooks.length).toBeGreaterThanOrEqual(8)
     expect(daysLeft(bundleOf(hook('namespaces.quota')))).toBeCloseTo(-12)
     expect(daysLeft(bundleOf(hook('webhook.cert-manager')))).toBeCloseTo(8)
@@ -139,14 +139,14 @@ describe('its webhooks', () => {
     })
   })
 
-  it('name a service that is not there while another namespace has one of that name', () => {
+  it('reference a missing Service whose name exists in another namespace', () => {
     const { service } = hook('volumes.ledger').clientConfig
     expect(service).toMatchObject({ namespace: 'payments', name: 'ledger-guard' })
     expect(named('Service', 'ledger-guard', 'payments')).toBeUndefined()
     expect(named('Service', 'ledger-guard', 'platform')).toBeDefined()
   })
 
-  it('hold one whose service has no ready endpoint and which matches its own pods with Fail', () => {
+  it('include a fail-closed webhook that blocks its own unready backend', () => {
     const deadlock = hook('signatures.images')
     const namespace = named('Namespace', deadlock.clientConfig.service?.namespace ?? '')
     const selector = labelSelectorOf(deadlock.namespaceSelector)
@@ -163,7 +163,7 @@ describe('its webhooks', () => {
     expect(endpoints.map(({ conditions }) => conditions.ready)).toEqual([false, false])
   })
 
-  it('have serving certificates that their bundle signed, for the right name', () => {
+  it('have serving certificates with the right host name, signed by their CA', () => {
     for (const [name, namespace, found] of [
       ['policy-guard', 'platform', hook('images.guard')],
       ['cert-manager-webhook', 'cert-manager', hook('webhook.cert-manager')],
@@ -198,12 +198,12 @@ interface Binding {
   }
 }
 
-describe('its policies', () => {
+describe('sample policies', () => {
   const bindings = of('ValidatingAdmissionPolicyBinding') as unknown as readonly Binding[]
   const policy = (name: string) => named('ValidatingAdmissionPolicy', name) as unknown as Policy
   const boundTo = (name: string) => bindings.filter(({ spec }) => spec.policyName === name)
 
-  it('are sound, unbound, dangling, and with parameters by name, by selector and missing', () => {
+  it('cover valid, unbound and dangling policies and each kind of parameter reference', () => {
     expect(boundTo('replica-limits').length).toBe(2)
     expect(boundTo('no-host-network')).toEqual([])
     expect(bindings.filter(({ spec }) => policy(spec.policyName) === undefined).length).toBe(1)
@@ -217,7 +217,7 @@ describe('its policies', () => {
     expect(of('ReplicaLimit').length).toBe(2)
   })
 
-  it('have type-check warnings of this generation, and of one before', () => {
+  it('have both current and stale type-check warnings', () => {
     const warnings = (name: string) => policy(name).status.typeChecking.expressionWarnings?.length
     const behind = (name: string) => policy(name).metadata.generation - policy(name).status.observedGeneration
     expect([warnings('resource-hygiene'), behind('resource-hygiene')]).toEqual([2, 0])
@@ -225,7 +225,7 @@ describe('its policies', () => {
     expect([warnings('replica-limits'), behind('replica-limits')]).toEqual([undefined, 0])
   })
 
-  it('include mutating ones of both patch types, each bound', () => {
+  it('include bound mutating policies of both patch types', () => {
     const names = of('MutatingAdmissionPolicy').map(({ metadata }) => metadata.name)
     expect(
       (of('MutatingAdmissionPolicyBinding') as unknown as readonly Binding[])
@@ -238,7 +238,7 @@ describe('its policies', () => {
   })
 })
 
-it('certificates say what was asked for, also past 2050', () => {
+it('creates a self-signed CA that expires after 2050', () => {
   const made = new X509Certificate(
     certificate({ name: 'Far CA', issuer: 'Far CA', from: now, until: Date.parse('2061-02-03T04:05:06Z') }),
   )
@@ -291,8 +291,8 @@ function live(duration: number, seed = 1) {
 const everything = (store: ReturnType<typeof sampleStore>) =>
   Object.values(kinds).map(kind => store.collection(kind).list())
 
-describe('its life', () => {
-  it('is the same for the same seed and clock, and leaves no timer when stopped', () => {
+describe('sample activity', () => {
+  it('is deterministic and cancels its timers when stopped', () => {
     const first = live(30 * minutes)
     expect(everything(live(30 * minutes).store)).toEqual(everything(first.store))
     expect(everything(live(30 * minutes, 2).store)).not.toEqual(everything(first.store))
@@ -303,14 +303,14 @@ describe('its life', () => {
     expect(first.store.version).toBe(version)
   })
 
-  it.each([{}, undefined])('goes on where everything was made anew, with status %j', status => {
+  it.each([{}, undefined])("does not throw if every object's status is reset to %j", status => {
     const { store, clock } = live(0)
     for (const kind of Object.values(kinds))
       for (const object of [...store.collection(kind).list()]) store.put(kind, { ...object, status })
     expect(() => clock.advance(2 * minutes)).not.toThrow()
   })
 
-  it('puts no pod on a cordoned node', () => {
+  it('schedules no Pods on cordoned nodes', () => {
     const { store, clock } = live(0)
     const pods = () =>
       store
@@ -324,7 +324,7 @@ describe('its life', () => {
     expect(pods()).toEqual(before)
   })
 
-  it('crashes a pod again and again, and counts its events up', () => {
+  it('keeps restarting the crashing Pod and increments its Event count', () => {
     const { store } = live(10 * minutes)
     const pod = store
       .collection(kinds.Pod)
@@ -341,7 +341,7 @@ describe('its life', () => {
     expect(events.map(({ count }) => count)).toEqual([41 + 2 * 13])
   })
 
-  it('rolls a deployment out: new pods for old, the endpoints with them, the history bounded', () => {
+  it('replaces Pods, updates endpoints and prunes old ReplicaSets in a rollout', () => {
     const { store } = live(3 * 60 * minutes)
     const pods = store
       .collection(kinds.Pod)
@@ -365,7 +365,7 @@ describe('its life', () => {
     for (const { metadata } of pods) expect(uids).toContain(metadata.ownerReferences?.[0]?.uid)
   })
 
-  it('renews the leases of the nodes', () => {
+  it('renews node Leases', () => {
     const { store } = live(minutes)
     const lease = store.get(
       storedAs(named('Lease', 'mill-a1', 'kube-node-lease') as KubeObject),

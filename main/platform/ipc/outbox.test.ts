@@ -19,13 +19,13 @@ function idsOf(frames: readonly string[]): readonly string[] {
 
 const result = (id: number, value: unknown): Reply => ({ type: 'result', id, value })
 
-it('a short reply leaves at once', () => {
+it('sends a short reply immediately', () => {
   const { frames, outbox } = sending()
   outbox.put(result(1, 'short'))
   expect(frames).toHaveLength(1)
 })
 
-it('a long reply takes turns, and a short one of another call passes it', async () => {
+it('lets a short reply overtake long replies to other calls', async () => {
   const { frames, outbox } = sending()
   outbox.put(result(1, long))
   outbox.put(result(2, { list: [long] }))
@@ -36,7 +36,7 @@ it('a long reply takes turns, and a short one of another call passes it', async 
   expect([...idsOf(frames)].sort()).toEqual(['result 1', 'result 2', 'result 3'])
 })
 
-it('what belongs to one stream keeps its order', async () => {
+it('keeps the replies of one stream in order', async () => {
   const { frames, outbox } = sending()
   outbox.put({ type: 'next', id: 1, seq: 0, revision: 1, value: [long] })
   outbox.put({ type: 'end', id: 1 })
@@ -44,7 +44,7 @@ it('what belongs to one stream keeps its order', async () => {
   expect(idsOf(frames)).toEqual(['next 1', 'end 1'])
 })
 
-it('nothing leaves after the end', async () => {
+it('sends nothing after close', async () => {
   const { frames, outbox } = sending()
   outbox.put(result(1, long))
   const before = frames.length

@@ -67,7 +67,7 @@ const turn = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 5))
 afterEach(() => vi.restoreAllMocks())
 
 describe('calls', () => {
-  it('answers with the value of the handler, its params parsed', async () => {
+  it('passes parsed params to the handler and replies with its result', async () => {
     const asked: unknown[] = []
     const { send, replies } = start({
       'contexts.open': async (params: unknown) => asked.push(params) && null,
@@ -80,19 +80,19 @@ describe('calls', () => {
 
   it.each([
     ['an unknown method', 'contexts.format', {}],
-    ['a name of the prototype', 'constructor', {}],
+    ['a prototype property name', 'constructor', {}],
     ['a stream called as a method', 'contexts.list', {}],
     ['a missing parameter', 'contexts.open', {}],
     ['an unknown parameter', 'contexts.open', { context: 'a', force: true }],
-    ['a parameter of another type', 'contexts.open', { context: 4 }],
-  ])('refuses %s as invalid', async (_name, method, params) => {
+    ['a parameter of the wrong type', 'contexts.open', { context: 4 }],
+  ])('rejects %s as invalid', async (_name, method, params) => {
     const { send, replies } = start({ 'contexts.open': async () => null })
     send({ type: 'call', id: 1, method, params })
     await turn()
     expect(replies).toMatchObject([{ type: 'error', id: 1, error: { kind: 'invalid' } }])
   })
 
-  it('passes expected failures on as data and logs a bug without its details', async () => {
+  it('forwards an AppError, but logs and hides an unexpected error', async () => {
     const denied = { kind: 'denied', message: 'no' } as const
     const failing = start({
       'contexts.open': async () => Promise.reject(new AppError(denied)),
@@ -107,7 +107,7 @@ describe('calls', () => {
     expect(failing.logged).toEqual(['a handler failed'])
   })
 
-  it('aborts the handler on cancel and on the end of the connection', async () => {
+  it('aborts the handler on cancel and on disconnect', async () => {
     const aborted: number[] = []
     const waiting = (_params: unknown, signal: AbortSignal) =>
       new Promise((_resolve, reject) => {
@@ -127,8 +127,8 @@ describe('calls', () => {
   })
 })
 
-describe('an id that is used twice', () => {
-  it('leaves the stream that has it as it is, and is logged', async () => {
+describe('duplicate IDs', () => {
+  it('logs the duplicate and leaves the existing stream open', async () => {
     const { open, sources } = source()
     const { send, connection, replies, logged } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
@@ -145,7 +145,7 @@ describe('an id that is used twice', () => {
     expect([sources.length, connection.open, logged.length]).toEqual([1, 1, 1])
   })
 
-  it('leaves the call that has it as it is, and is logged', async () => {
+  it('logs the duplicate and completes the existing call', async () => {
     const asked: string[] = []
     let answer: (value: null) => void = () => undefined
     const { send, replies, logged } = start({
@@ -166,7 +166,7 @@ describe('an id that is used twice', () => {
   })
 })
 
-it('more calls at once than any window makes are refused; those under way go on', async () => {
+it('rejects calls over the concurrency limit without affecting active calls', async () => {
   const answers: ((value: null) => void)[] = []
   const { send, connection, replies } = start({
     'contexts.open': () => new Promise(resolve => answers.push(resolve)),
@@ -187,7 +187,7 @@ it('more calls at once than any window makes are refused; those under way go on'
 })
 
 describe('state streams', () => {
-  it('send the next value only after the last was acknowledged, and then the latest', async () => {
+  it('sends the latest value only after the previous one is acknowledged', async () => {
     const { open, sources } = source()
     const { send, replies } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
@@ -205,7 +205,7 @@ describe('state streams', () => {
     expect(replies).toHaveLength(2)
   })
 
-  it('make one value of all notifications of a turn', async () => {
+  it('coalesces notifications within one tick', async () => {
     const { open, sources } = source()
     const { send } = start({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
@@ -219,7 +219,7 @@ describe('state streams', () => {
     expect(state.takes).toBe(1)
   })
 
-  it('carry the number of the last update they take into account', async () => {
+  it('includes the sequence number of the last applied update', async () => {
     const { open, sources } = source()
     const { send, replies } = start({ 'tables.view': open })
     const params = {
@@ -240,7 +240,7 @@ describe('state streams', () => {
     expect(replies.at(-1)).toMatchObject({ seq: 3, value: 'moved' })
   })
 
-  it('close their source exactly once, by close, by a failed take and by the end of the connection', async () => {
+  it('closes the source exactly once on close, error or disconnect', async () => {
     const { open, sources } = source()
     const failing = (params: unknown, notify: () => void) => ({
       ...open(params, notify),
@@ -265,11 +265,11 @@ describe('state streams', () => {
 
 describe('frames', () => {
   it.each([
-    ['no JSON', 'hello'],
+    ['not JSON', 'hello'],
     ['a reply', JSON.stringify({ type: 'result', id: 1, value: 1 })],
     ['an unknown field', JSON.stringify({ type: 'cancel', id: 1, extra: true })],
-    ['an id that is no number', JSON.stringify({ type: 'cancel', id: 'x' })],
-  ])('that are no messages (%s) end the connection', async (_name, frame) => {
+    ['a non-numeric ID', JSON.stringify({ type: 'cancel', id: 'x' })],
+  ])('closes the connection on an invalid frame (%s)', async (_name, frame) => {
     const { open, sources } = source()
     const { send, connection, refused } = start({ 'contexts.list': open })
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })

@@ -35,7 +35,7 @@ async function run(
   return queries.map(({ key }) => answers.get(key))
 }
 
-withOpa('answers each input of a batch, with libraries and the inventory', async () => {
+withOpa('evaluates each input of a batch, with libraries and the inventory', async () => {
   const body = 'import data.lib.a\nviolation[{"msg": a.text}] { input.n > data.inventory.limit }'
   expect(await run(body, [{ n: 2 }, { n: 1 }], { libs: ['package lib.a\ntext := "too many"'] })).toEqual([
     { type: 'violations', messages: ['too many'] },
@@ -81,7 +81,7 @@ withOpa('reports a syntax error with its line', async () => {
 
 // These calls are never evaluated, so the template must be rejected at compile time.
 withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.match_schema({}, {})'])(
-  'refuses %s',
+  'rejects %s',
   async call => {
     expect(await run(`unused { ${call} }\nviolation[{"msg": "m"}] { true }`)).toEqual([
       {

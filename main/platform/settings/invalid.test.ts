@@ -78,7 +78,7 @@ test.each<[string, string | Buffer, string]>([
 test.each<[string, string | Buffer]>([
   ['a byte order mark', `\uFEFF${valid}\r\n`],
   ['UTF-16LE', Buffer.from(`\uFEFF${valid}`, 'utf16le')],
-  ['UTF-16BE without a mark', Buffer.from(valid, 'utf16le').swap16()],
+  ['UTF-16BE without a BOM', Buffer.from(valid, 'utf16le').swap16()],
   ['unknown keys', valid.replace('{', '{"future": {"theme": "{\\"a\\": }"}, "theme": "dark",')],
   ['context names that resemble keys', valid.replace('{', '{"colours": {"/a#readonly": 1},')],
 ])('reads a file with %s', (_name, text) => {

@@ -18,12 +18,12 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const open = () => createSettings(file, { clock: systemClock })
 const content = () => JSON.parse(readFileSync(file, 'utf8'))
 
-test('without a file the defaults hold and nothing is written', () => {
+test('uses the defaults and writes nothing if there is no file', () => {
   expect(open().value.get()).toMatchObject({ theme: 'system', kubeconfigPaths: [] })
   expect(readdirSync(folder)).toEqual([])
 })
 
-test('a change is on disk at once, for the owner alone, and told to listeners', () => {
+test('saves a change immediately with owner-only permissions and notifies listeners', () => {
   const settings = open()
   const seen: string[] = []
   settings.value.subscribe(value => seen.push(value.theme))
@@ -42,7 +42,7 @@ test('unknown keys survive a change', () => {
   expect(content()).toMatchObject({ theme: 'light', future: { a: 1 } })
 })
 
-test('a change of another process survives ours', () => {
+test('preserves changes made by another process', () => {
   const ours = open()
   const theirs = open()
   ours.change({ theme: 'dark' })
@@ -51,7 +51,7 @@ test('a change of another process survives ours', () => {
   expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable', pinned: ['apps/deployments'] })
 })
 
-test('a change that cannot be written is told and holds meanwhile', () => {
+test('reports a failed save and keeps the change in memory', () => {
   writeFileSync(path.join(folder, 'deep'), 'a file where the folder should be')
   const settings = open()
   settings.change({ theme: 'dark' })
@@ -74,7 +74,7 @@ test.each([
   expect(settingsFolder(env, platform)).toBe(expected)
 })
 
-test('what is kept is measured, and what is cleared is empty', async () => {
+test('measures and clears stored data', async () => {
   const settings = open()
   settings.change({ theme: 'dark' })
   const at = path.dirname(file)

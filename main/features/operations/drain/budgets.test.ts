@@ -34,70 +34,70 @@ const judged = (one: ReturnType<typeof pod>, ...all: readonly ReturnType<typeof 
   judge(one, { all, pending: [], unreadable: null })
 const textOf = (judgement: Judgement): string => (judgement.type === 'free' ? '' : judgement.text)
 
-describe('budgets, as the eviction API reads them', () => {
+describe('evaluateEviction', () => {
   it.each<[string, Judgement['type'], ReturnType<typeof pod>, ReturnType<typeof budget>[]]>([
-    ['a pod that no budget selects goes', 'free', pod(ready, { app: 'other' }), [budget()]],
+    ['allows a Pod that no PDB selects', 'free', pod(ready, { app: 'other' }), [budget()]],
     [
       'an empty selector selects all',
       'waits',
       pod(ready, { app: 'other' }),
       [budget({ spec: { selector: {} } })],
     ],
-    ['no selector selects nothing', 'free', pod(), [budget({ spec: { selector: null } })]],
+    ['a null selector selects nothing', 'free', pod(), [budget({ spec: { selector: null } })]],
     [
-      'disruptions that are allowed let it go',
+      'allows eviction if disruptionsAllowed is positive',
       'free',
       pod(),
       [budget({ status: { disruptionsAllowed: 1 } })],
     ],
-    ['too few healthy ones make it wait', 'waits', pod(), [budget()]],
+    ['waits if too few Pods are healthy', 'waits', pod(), [budget()]],
     [
-      'a budget that was changed is not worked out yet',
+      'waits if the PDB status is outdated',
       'waits',
       pod(),
       [budget({ generation: 2, status: { disruptionsAllowed: 1 } })],
     ],
     [
-      'a budget of all its pods is never met',
+      'blocks if the PDB requires all Pods',
       'never',
       pod(),
       [budget({ status: { desiredHealthy: 3, currentHealthy: 3 } })],
     ],
     [
-      'a budget of more than its pods is never met',
+      'blocks if the PDB requires more Pods than exist',
       'never',
       pod(),
       [budget({ status: { desiredHealthy: 5 } })],
     ],
     [
-      'maxUnavailable 0 is never met',
+      'blocks if maxUnavailable is 0',
       'never',
       pod(),
       [budget({ spec: { minAvailable: undefined, maxUnavailable: 0 }, status: { desiredHealthy: 3 } })],
     ],
     [
-      'two budgets on one pod are never met',
+      'blocks a Pod that matches two PDBs',
       'never',
       pod(),
       [budget({ name: 'a' }), budget({ name: 'b', status: { disruptionsAllowed: 1 } })],
     ],
-    ['a pod that waits to run is guarded by none', 'free', pod({ phase: 'Pending' }), [budget()]],
-    ['a finished pod is guarded by none', 'free', pod({ phase: 'Succeeded' }), [budget(), budget()]],
-    ['an unhealthy pod goes where enough others are healthy', 'free', pod({}), [budget()]],
+    ['allows a Pending Pod', 'free', pod({ phase: 'Pending' }), [budget()]],
+    ['allows a finished Pod', 'free', pod({ phase: 'Succeeded' }), [budget(), budget()]],
+    ['allows an unhealthy Pod if enough others are healthy', 'free', pod({}), [budget()]],
     [
-      'an unhealthy pod waits where too few are healthy',
+      'delays an unhealthy Pod if too few others are healthy',
       'waits',
       pod({}),
       [budget({ status: { currentHealthy: 1 } })],
     ],
     [
-      'an unhealthy pod goes with AlwaysAllow',
+      'allows an unhealthy Pod with AlwaysAllow',
       'free',
       pod({}),
       [budget({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' }, status: { currentHealthy: 1 } })],
     ],
     [
-      'AlwaysAllow says nothing of a healthy one',
+      'ignores AlwaysAllow for a healthy Pod',
       'waits',
       pod(),
       [budget({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } })],
@@ -106,7 +106,7 @@ describe('budgets, as the eviction API reads them', () => {
     expect(judged(one, ...all).type).toBe(type)
   })
 
-  it('a budget that cannot be worked out says why', () => {
+  it('reports the message of a PDB that failed to sync', () => {
     const conditions = [
       { type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'found no controllers' },
     ]
@@ -129,17 +129,12 @@ describe('budgets, as the eviction API reads them', () => {
       /Pod next has not started \(ErrImagePull\)/,
     ],
     ['other', '', {}, /Currently healthy: 2 of 3\.$/],
-  ])(
-    'a budget names what keeps a pod of its own, and of no other: %s on "%s"',
-    (app, nodeName, status, text) => {
-      const pending = [
-        targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } }),
-      ]
-      expect(textOf(judge(pod(), { all: [budget()], pending, unreadable: null }))).toMatch(text)
-    },
-  )
+  ])('describes only the pending Pods that the PDB selects: %s on "%s"', (app, nodeName, status, text) => {
+    const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } })]
+    expect(textOf(judge(pod(), { all: [budget()], pending, unreadable: null }))).toMatch(text)
+  })
 
-  it('what holds a pod is told with its name and numbers', () => {
+  it("includes the PDB's name and counts in the message", () => {
     expect(textOf(judged(pod(), budget()))).toBe(
       'PodDisruptionBudget b (minAvailable: 2) requires 2 healthy Pods. Currently healthy: 2 of 3.',
     )

@@ -3,7 +3,7 @@ import { Places } from './places.ts'
 
 const never = new AbortController().signal
 
-it('no more have a place than there are, and each is given on', async () => {
+it('limits concurrency and passes released permits to waiters', async () => {
   const places = new Places(2)
   let inside = 0
   let most = 0
@@ -21,7 +21,7 @@ it('no more have a place than there are, and each is given on', async () => {
   expect([most, inside]).toEqual([2, 0])
 })
 
-it('who gives up waiting takes no place from those behind', async () => {
+it('does not leak a permit when a waiter aborts', async () => {
   const places = new Places(1)
   const leave = await places.take(never)
   const impatient = new AbortController()

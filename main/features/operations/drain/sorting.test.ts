@@ -10,36 +10,41 @@ const running = { status: { phase: 'Running' } }
 const withEmptyDir = { ...running, spec: { volumes: [{ name: 'v', emptyDir: {} }] } }
 
 it.each([
-  ['of a ReplicaSet', targetFixture('Pod', running, owner('ReplicaSet')), wish, null],
-  ['of a DaemonSet', targetFixture('Pod', running, owner('DaemonSet')), wish, 'daemonSet'],
+  ['owned by a ReplicaSet', targetFixture('Pod', running, owner('ReplicaSet')), wish, null],
+  ['owned by a DaemonSet', targetFixture('Pod', running, owner('DaemonSet')), wish, 'daemonSet'],
   [
-    'of a DaemonSet, finished',
+    'that is finished and owned by a DaemonSet',
     targetFixture('Pod', { status: { phase: 'Failed' } }, owner('DaemonSet')),
     wish,
     null,
   ],
   [
-    'a static one',
+    'that is static',
     targetFixture('Pod', running, { annotations: { 'kubernetes.io/config.mirror': 'x' } }),
     wish,
     'mirror',
   ],
-  ['ending, which is waited for', targetFixture('Pod', running, { deletionTimestamp: 'now' }), wish, null],
-  ['of nobody', targetFixture('Pod', running), wish, 'unmanaged'],
+  ['that is terminating', targetFixture('Pod', running, { deletionTimestamp: 'now' }), wish, null],
+  ['without a controller', targetFixture('Pod', running), wish, 'unmanaged'],
   [
-    'of nobody, where that is wished',
+    'without a controller, if forced',
     targetFixture('Pod', running),
     { ...wish, deletesUnmanaged: true },
     null,
   ],
-  ['of nobody, finished', targetFixture('Pod', { status: { phase: 'Succeeded' } }), wish, null],
+  [
+    'that is finished and has no controller',
+    targetFixture('Pod', { status: { phase: 'Succeeded' } }),
+    wish,
+    null,
+  ],
   ['with an emptyDir', targetFixture('Pod', withEmptyDir, owner('ReplicaSet')), wish, 'emptyDir'],
   [
-    'with an emptyDir, where that is wished',
+    'with an emptyDir, if forced',
     targetFixture('Pod', withEmptyDir, owner('ReplicaSet')),
     { ...wish, deletesEmptyDir: true },
     null,
   ],
-] as const)('a pod %s stays for its reason, or goes', (_name, pod, given, reason) => {
+] as const)('returns the skip reason for a Pod %s', (_name, pod, given, reason) => {
   expect(whyStays(pod, given)).toBe(reason)
 })

@@ -248,8 +248,8 @@ async function open(stage: Stage, resource: ResourceInfo, name: string, more: re
 
 const until = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
 
-describe('an object that is shown', () => {
-  it('is read once and then watched, each version kept, the newest first', async () => {
+describe('objects.watch', () => {
+  it('reads once, then watches and records each version, newest first', async () => {
     const stage = new Stage()
     stage.put(configMap('settings', { a: '1' }))
     const { state, objects, ref } = await open(stage, info('configmaps', 'ConfigMap'), 'settings')
@@ -273,7 +273,7 @@ describe('an object that is shown', () => {
     ])
   })
 
-  it('that is deleted stays, says so, and lives again under a new UID', async () => {
+  it('keeps a deleted object and detects its re-creation with a new UID', async () => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -295,7 +295,7 @@ describe('an object that is shown', () => {
     await expect.poll(() => state()?.object?.size).toBe(9007199254740993n)
   })
 
-  it('is waited for while it is not there', async () => {
+  it('waits for a missing object to be created', async () => {
     const stage = new Stage()
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'late')
     await until(() => state()?.status.phase === 'failed')
@@ -304,7 +304,7 @@ describe('an object that is shown', () => {
     await until(() => state()?.status.phase === 'live')
   })
 
-  it('is read again after a version that is too old, a cut and a malformed line', async () => {
+  it('recovers from an expired resourceVersion, a disconnect and a malformed event', async () => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -327,7 +327,7 @@ describe('an object that is shown', () => {
     }
   })
 
-  it('is stale while the server is silent', async () => {
+  it('reports stale data while the server is unresponsive', async () => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -339,7 +339,7 @@ describe('an object that is shown', () => {
     await until(() => state()?.status.phase === 'live')
   }, 30_000)
 
-  it('leaves no request and no watch behind when closed, and is remembered for a while', async () => {
+  it('stops the watch on close and keeps the history', async () => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
     const { close, show } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -351,7 +351,7 @@ describe('an object that is shown', () => {
     await until(() => again.state()?.revisions.length === 2)
   })
 
-  it('is shared by those who show it', async () => {
+  it('shares one feed between subscribers', async () => {
     const stage = new Stage()
     stage.put(configMap('x', {}))
     const { state, show } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -361,8 +361,8 @@ describe('an object that is shown', () => {
   })
 })
 
-describe('what may not or cannot be', () => {
-  it('a kind that can only be created has nothing to show', async () => {
+describe('unsupported or forbidden access', () => {
+  it('fails for a create-only kind without sending a request', async () => {
     const stage = new Stage()
     const { state } = await open(stage, info('tokenreviews', 'TokenReview', ['create']), 'x')
     await until(() => state()?.status.phase === 'failed')
@@ -372,7 +372,7 @@ describe('what may not or cannot be', () => {
     expect(stage.requests).toEqual([])
   })
 
-  it('a denied object says so and is not asked for in a loop', async () => {
+  it('reports a forbidden object without retrying in a tight loop', async () => {
     const stage = new Stage()
     stage.refuse = () => 403
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
@@ -411,7 +411,7 @@ describe('Secrets', () => {
     stringData: { plain: 'hunter2' },
   }
 
-  it('leave main as sizes, in the object and in its revisions, and one by one when asked for', async () => {
+  it('masks values in the object and its revisions, and reveals one key on request', async () => {
     const stage = new Stage()
     stage.put(secret)
     const { state, objects, ref } = await open(stage, info('secrets', 'Secret'), 's')
@@ -439,7 +439,7 @@ describe('Secrets', () => {
     ).rejects.toThrow('not found in secrets')
   })
 
-  it('show a changed value of the same size as changed', async () => {
+  it('changes the mask when a value changes but its size does not', async () => {
     const stage = new Stage()
     stage.put(secret)
     const { state } = await open(stage, info('secrets', 'Secret'), 's')
@@ -451,8 +451,8 @@ describe('Secrets', () => {
   })
 })
 
-describe('revisions that the cluster keeps', () => {
-  it('are the ReplicaSets the Deployment owns, newest first, as templates without the hash', async () => {
+describe('rollout history', () => {
+  it('lists owned ReplicaSets newest first, as templates without the hash label', async () => {
     const stage = new Stage()
     const owner = stage.put({
       apiVersion: 'apps/v1',

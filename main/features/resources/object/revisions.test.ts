@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import { SeenRevisions } from './revisions.ts'
 
 it.each([
-  ['writers that undo each other are flagged', 'ababab', 2],
-  ['one undo is no ping-pong', 'abab', 0],
-  ['steady change is none', 'abcdef', 0],
-  ['a generation that rises for metadata is none', 'aaaaba', 0],
-])('%s (field report 40)', (_rule, values, flagged) => {
+  ['flags writers that keep reverting each other', 'ababab', 2],
+  ['does not flag a single undo', 'abab', 0],
+  ['does not flag a series of distinct changes', 'abcdef', 0],
+  ['ignores metadata-only generations', 'aaaaba', 0],
+])('%s', (_rule, values, flagged) => {
   const seen = new SeenRevisions()
   for (const [generation, caBundle] of [...values].entries()) {
     const metadata = { name: 'hook', generation, resourceVersion: String(generation) }
