@@ -1,6 +1,6 @@
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
 
-/** The only channel between the page and main; see shared/ipc for what goes over it. */
+/** The only IPC channel between the renderer and the main process. */
 const channel = 'gatehouse'
 
 contextBridge.exposeInMainWorld(
@@ -12,7 +12,7 @@ contextBridge.exposeInMainWorld(
       ipcRenderer.on(channel, heard)
       return () => ipcRenderer.off(channel, heard)
     },
-    // A file that was dropped on the page; the page itself sees its name alone.
+    // Returns a dropped file's path. The renderer can see only its name.
     pathOf: (file: File): string => webUtils.getPathForFile(file),
   }),
 )

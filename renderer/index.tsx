@@ -6,7 +6,7 @@ import { startNavigation } from './routing/index.ts'
 import { Fault, reportFault } from './shell/Fault.tsx'
 import { Shell } from './shell/Shell.tsx'
 
-// The token is taken out of the address before anything reads the address.
+// Must run first, to remove the token from the URL before anything else reads it.
 startStores()
 startNavigation()
 

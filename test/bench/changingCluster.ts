@@ -1,8 +1,7 @@
 /**
- * A cluster of many changing pods in a process of its own, for benchmarks and soaks:
- *   node test/bench/changingCluster.ts --pods 10000 --churn 1000
- * Prints one line of JSON with the socket's path when it serves, and ends with SIGTERM, SIGINT or
- * the end of its standard input.
+ * Serves a cluster with many changing Pods, for benchmarks and soak tests:
+ * node main/snapshot/bench.ts --pods 10000 --churn 1000
+ * Prints the socket path as a line of JSON when ready. Exits on SIGTERM, SIGINT or end of stdin.
  */
 import { tmpdir } from 'node:os'
 import { pathToFileURL } from 'node:url'
@@ -15,13 +14,12 @@ import { systemClock } from '#shared/async/index.ts'
 
 export interface BenchOptions {
   readonly pods: number
-  /** Changes of pods each second; 0 for none. */
   readonly changesPerSecond: number
   /** Changes kept for watches that reconnect. */
   readonly historyLimit?: number
   readonly seed?: number
   readonly folder?: string
-  /** Adds objects before anything is served. */
+  /** Adds objects before the server starts. */
   readonly prepare?: (store: SnapshotStore) => void
 }
 

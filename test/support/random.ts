@@ -1,4 +1,4 @@
-/** Numbers in [0, 1) that are the same for a seed (mulberry32): a failing run can be repeated. */
+/** A seeded generator of numbers in [0, 1) (mulberry32), so that failures are reproducible. */
 export function seededRandom(seed: number): () => number {
   let state = seed
   return () => {

@@ -27,7 +27,7 @@ interface WritableCluster {
   send(method: string, path: string, body?: unknown, type?: string): Promise<Seen>
 }
 
-/** The sample cluster that takes writes, for the tests of a file. */
+/** Starts a writable sample cluster that is shared by all tests in a file. */
 export function writableCluster(): WritableCluster {
   let server: SnapshotServer
   let folder = ''
@@ -60,7 +60,7 @@ export function writableCluster(): WritableCluster {
       ...(text === undefined ? {} : { body: text }),
     })
     const warnings = String(answer.headers.warning ?? '')
-    // Paths that nothing serves answer with a line of text.
+    // Unknown paths return plain text.
     const said: unknown = answer.text.startsWith('{') ? JSON.parse(answer.text) : { message: answer.text }
     return { status: answer.status, warnings, body: said as Seen['body'] }
   }

@@ -10,17 +10,15 @@ import { Problems } from '#main/offline/snapshot/reading/problems.ts'
 import { type ReadDump, readDump } from '#main/offline/snapshot/reading/readDump.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-/** Files, archives and readings for the tests of this folder and its neighbours. */
-
 export interface ReadForTest extends ReadDump {
-  /** `FILE:LINE MESSAGE` of each problem, files relative to the folder of the test. */
+  /** `FILE:LINE MESSAGE` for each problem, with paths relative to the temp folder. */
   readonly problems: readonly string[]
   /** `GROUP/VERSION/RESOURCE NAMESPACE/NAME` of every object, in order. */
   readonly all: readonly string[]
   object(name: string): KubeObject
 }
 
-/** A folder for each test, gone afterwards. */
+/** Creates a temp folder before each test and removes it afterward. */
 export function folderForEachTest() {
   const current = { path: '' }
   beforeEach(async () => {
@@ -86,7 +84,7 @@ export async function tgzOf(files: ArchiveFiles): Promise<Buffer> {
   return gzipSync(await tarOf(files))
 }
 
-/** A zip, deflated, with the sizes in its headers. */
+/** Builds a deflated zip with sizes in its headers. */
 export function zipOf(files: ArchiveFiles, flags = 0): Buffer {
   const locals: Buffer[] = []
   const central: Buffer[] = []

@@ -1,9 +1,8 @@
-/** So much may wait for a reader before the writer has to. */
+/** `push` blocks while more than this many bytes are buffered. */
 const mostWaiting = 256 * 1024
-/** So much is kept of what nobody has begun to read, where that is allowed. */
 const keptUnread = 64 * 1024
 
-/** Bytes on their way from one writer to one reader, in order. */
+/** A single-writer, single-reader byte queue with backpressure. */
 export class ByteQueue implements AsyncIterable<Uint8Array> {
   readonly #chunks: Uint8Array[] = []
   readonly #mayDropUnread: boolean
@@ -12,12 +11,12 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
   #isOver = false
   #changed = Promise.withResolvers<void>()
 
-  /** @param mayDropUnread until somebody reads, only the last 64 KB are kept and the writer never waits */
+  /** @param canDropUnread keep only the last 64 KB and never block the writer until a reader attaches */
   constructor(mayDropUnread = false) {
     this.#mayDropUnread = mayDropUnread
   }
 
-  /** Resolves when there is room for more. What is pushed without waiting for it is kept all the same. */
+  /** Enqueues the bytes immediately and resolves when there is room for more. */
   async push(bytes: Uint8Array): Promise<void> {
     if (this.#isOver || bytes.byteLength === 0) return
     this.#chunks.push(bytes)
@@ -27,13 +26,13 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
     while (this.#waiting > mostWaiting && !this.#isOver) await this.#changed.promise
   }
 
-  /** What was pushed may still be read. */
+  /** Buffered bytes can still be read. */
   end(): void {
     this.#isOver = true
     this.#tell()
   }
 
-  /** Forgets what was not read. */
+  /** Ends the queue and drops buffered bytes. */
   discard(): void {
     this.#chunks.length = 0
     this.end()

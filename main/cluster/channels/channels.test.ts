@@ -1,4 +1,3 @@
-/** Processes over the sessions' WebSockets, against a server that speaks the protocol of the kubelet. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -14,7 +13,7 @@ import { attach, exec } from './exec.ts'
 let folder: string
 let server: TestServer
 let session: OpenedSession
-/** Messages of the client, by channel: `0:text`. */
+/** Messages from the client, as `channel:text`. */
 let heard: string[]
 let protocol: string
 
@@ -43,7 +42,7 @@ const request = {
 }
 const success = JSON.stringify({ metadata: {}, status: 'Success' })
 
-/** Lets a server act once a process is there. */
+/** Sets the fake kubelet's handler for new connections. */
 function serve(
   act: (say: (channel: number, text: string | Buffer) => void, socket: WebSocket) => void,
 ): void {

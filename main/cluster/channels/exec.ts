@@ -11,16 +11,15 @@ export interface ExecRequest {
   readonly command: readonly string[]
   readonly hasInput: boolean
   readonly isTty: boolean
-  /** Of the terminal, in characters; without it the process learns of none until `resize`. */
+  /** Initial terminal size. If omitted, no size is sent until `resize` is called. */
   readonly size?: { readonly columns: number; readonly rows: number }
 }
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 /**
- * Runs a command in a running container.
- * @param signal ends the connection, whenever it aborts
- * @throws AppError where it cannot be run; where the server finds that out late, `exit` rejects with it
+ * Runs a command in a running container. Aborting `signal` closes the connection at any time.
+ * @throws AppError if the command cannot start; errors reported after connecting reject `exit` instead
  */
 export function exec(
   session: ClusterSession,
@@ -31,7 +30,10 @@ export function exec(
   return open(session, 'exec', request, command, signal)
 }
 
-/** Takes the ends of the process that a container runs by itself, until the signal aborts. @throws AppError */
+/**
+ * Attaches to the container's main process until `signal` aborts.
+ * @throws AppError
+ */
 export function attach(
   session: ClusterSession,
   request: Omit<ExecRequest, 'command'>,
@@ -58,7 +60,7 @@ async function open(
         ['container', container],
         ['stdin', String(hasInput)],
         ['stdout', 'true'],
-        // A terminal has one stream of output, and a request for both is refused.
+        // A TTY has a single output stream, and the server rejects requests for both.
         ['stderr', String(!isTty)],
         ['tty', String(isTty)],
         ...command,

@@ -2,13 +2,13 @@ import { z } from 'zod'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { tryParseJson } from '#shared/kube/index.ts'
 
-/** Whose process it is, for errors. */
+/** Identifies a process in error messages. */
 export interface ProcessPlace {
   readonly context: string
   readonly namespace: string
   readonly pod: string
   readonly container: string
-  /** What was run; empty for the container's own process. */
+  /** Empty when attached to the container's main process. */
   readonly program: string
 }
 
@@ -22,8 +22,8 @@ const status = z.object({
 })
 
 /**
- * What the last message of the server says of a process: its exit code, or why there was none.
- * @param text a `Status` object as JSON (k8s.io/client-go, tools/remotecommand/v4.go)
+ * Returns the exit code or the error from the status channel.
+ * @param text a JSON `Status` object (k8s.io/client-go, tools/remotecommand/v4.go)
  */
 export function outcomeOf(text: string, place: ProcessPlace): { readonly code: number } | AppError {
   const read = status.safeParse(tryParseJson(text))
@@ -37,13 +37,12 @@ export function outcomeOf(text: string, place: ProcessPlace): { readonly code: n
   return inWords({ kind: 'serverFault', message, ...(reason === '' ? {} : { reason }) }, place)
 }
 
-/** The error of a process of which nobody knows how it ended. */
 export function unknownOutcome(place: ProcessPlace, why: string): AppError {
   const message = `The state of the process in container ${place.container} of Pod ${place.pod} is unknown. It may still be running. ${why}`
   return new AppError({ ...where(place), kind: 'unreachable', reason: 'OutcomeUnknown', message })
 }
 
-/** Says the usual failures in the words of whoever looks at the pod, with the server's own beside. */
+/** Gives known failures a clearer message and keeps the server's message as a cause. */
 export function inWords(error: AppErrorBody, place: ProcessPlace): AppError {
   const found = usual.find(({ form }) => form.test(error.message))
   if (found === undefined) return new AppError({ ...where(place), ...error })
@@ -62,7 +61,7 @@ interface Usual {
   readonly say: (place: ProcessPlace) => string
 }
 
-/** By the words of kubelets and runtimes (containerd, CRI-O): they have no codes. The first that fits counts. */
+/** Kubelets and runtimes (containerd, CRI-O) send no error codes, so match on text. First match wins. */
 const usual: readonly Usual[] = [
   {
     form: /executable file not found|no such file or directory|not found in \$PATH|fork\/exec .*: not a directory/i,

@@ -8,7 +8,7 @@ import { openPort } from './portforward.ts'
 type End = Awaited<ChannelSocket['closed']>
 const orderly: End = { code: 1000, reason: '' }
 
-/** A server's side of one connection: the messages it sends, and how it ends. */
+/** Creates a fake connection that sends `messages` and then closes. */
 function scripted(messages: readonly (readonly number[] | Uint8Array)[], end: End = orderly) {
   const sent: Uint8Array[] = []
   const asked: ChannelRequest[] = []

@@ -8,18 +8,16 @@ import type { ContextId } from '#shared/kube/index.ts'
 export interface PortPlace {
   readonly namespace: string
   readonly pod: string
-  /** Number of the port; a container need not declare it. */
+  /** The port does not have to be declared by a container. */
   readonly port: number
 }
 
 /**
- * One TCP connection to a port of a pod, as a stream. Bytes wait on either side while the other takes
- * none. The readable side ends when the pod's does; what goes wrong later destroys the stream with an
- * AppError. Ending the writable side is not told to the pod, which this protocol cannot
+ * Opens a TCP connection to a Pod's port, with backpressure in both directions. Later failures destroy the
+ * stream with an AppError. The protocol has no half-close, so the Pod does not see the writable side end
  * (docs/decisions/0009-port-forward.md).
- *
- * Source of the protocol: k8s.io/kubelet, pkg/cri/streaming/portforward/websocket.go.
- * @throws AppError when the server refuses, or cannot be reached
+ * Protocol: k8s.io/kubelet, pkg/cri/streaming/portforward/websocket.go.
+ * @throws AppError if the server rejects the request or is unreachable
  */
 export async function openPort(
   session: ClusterSession,
@@ -40,11 +38,11 @@ export async function openPort(
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const dataChannel = 0
 const errorChannel = 1
-/** Each channel begins with the number of its port, little endian. */
+/** Each channel starts with the port number, little-endian. */
 const portBytes = 2
-/** What a node says of an error is a line or two, in bytes. */
+/** Kubelet errors are normally one or two lines. */
 const longestError = 4096
-/** Servers take a message whole before they pass it on, in bytes. */
+/** Servers buffer a whole message before forwarding it. */
 const longestMessage = 65_536
 
 class PortStream extends Duplex {
@@ -52,7 +50,7 @@ class PortStream extends Duplex {
   readonly #messages: AsyncIterator<Uint8Array>
   readonly #place: PortPlace
   readonly #context: ContextId
-  /** Bytes of each channel's beginning that are still to come. */
+  /** Bytes of the port header still expected on each channel. */
   readonly #awaited = [portBytes, portBytes]
   #number = 0
   #said = ''
@@ -91,7 +89,7 @@ class PortStream extends Duplex {
     }
   }
 
-  /** Takes messages until one brings bytes for the reader. */
+  /** Reads messages until one contains data. */
   async #receive(): Promise<void> {
     for (;;) {
       const { done, value } = await this.#messages.next()

@@ -3,30 +3,33 @@ import { AppError } from '#shared/errors/index.ts'
 import { ByteQueue } from './byteQueue.ts'
 import { outcomeOf, type ProcessPlace, unknownOutcome } from './outcome.ts'
 
-/** A process of a container with its ends in our hands. */
+/** A process in a container, with access to its standard streams. */
 export interface RemoteProcess {
-  /** Standard output, with a terminal everything. Must be read to its end: the process waits for its reader. */
+  /** Standard output, or all output with a TTY. Must be consumed, or the process blocks. */
   readonly output: AsyncIterable<Uint8Array>
-  /** Standard error. Until somebody reads it, its last 64 KB are kept and it keeps nobody waiting. */
+  /** Standard error. Until it is read, only the last 64 KB are kept and it never blocks the process. */
   readonly errors: AsyncIterable<Uint8Array>
-  /** Resolves when the bytes were handed to the connection, in the order of the calls. @throws AppError */
+  /**
+   * Sends bytes in call order and resolves once they are passed to the socket.
+   * @throws AppError
+   */
   write(bytes: Uint8Array): Promise<void>
   /**
    * Closes standard input and leaves the output open.
-   * @throws AppError `invalid`, reason `NoHalfClose`, where the server is too old for it
+   * @throws AppError `invalid`, reason `NoHalfClose`, if the server does not support this
    */
   endInput(): Promise<void>
   resize(columns: number, rows: number): void
-  /** Rejects with an AppError where the connection was lost: then nothing is known of the process. */
+  /** Rejects with an AppError if the connection is lost, which leaves the process state unknown. */
   readonly exit: Promise<{ readonly code: number }>
-  /** Ends the connection; what becomes of the process is up to the cluster. */
+  /** Closes the connection. The process may keep running. */
   close(): void
 }
 
 /** Source: kubernetes, k8s.io/apimachinery/pkg/util/remotecommand/constants.go. */
 export const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'] as const
 const channel = { input: 0, output: 1, errors: 2, status: 3, resize: 4, close: 255 } as const
-/** As kubectl sends it. Servers of old take no messages that are much larger. */
+/** Matches kubectl. Older servers reject much larger messages. */
 const largestChunk = 32 * 1024
 const longestStatus = 64 * 1024
 
@@ -50,7 +53,7 @@ class SocketProcess implements RemoteProcess {
     this.#place = place
     this.#mayWrite = hasInput
     this.exit = this.#ended.promise
-    // Not everybody asks how it ended.
+    // Avoid an unhandled rejection if the caller ignores `exit`.
     this.exit.catch(() => undefined)
     void this.#read()
   }
@@ -72,7 +75,7 @@ class SocketProcess implements RemoteProcess {
 
   resize(columns: number, rows: number): void {
     const size = Buffer.from(JSON.stringify({ Width: columns, Height: rows }))
-    // A connection that is over says so by `exit`.
+    // Connection errors are reported through `exit`.
     this.#socket.send(framed(channel.resize, size)).catch(() => undefined)
   }
 
@@ -109,7 +112,7 @@ class SocketProcess implements RemoteProcess {
     this.#ended.reject(this.#lost(error?.message))
   }
 
-  /** The word on how it ended comes in one message, as a rule. */
+  /** The status usually arrives in one message, but may be split. */
   #settle(status: string): void {
     if (!isWhole(status)) return
     const outcome = outcomeOf(status, this.#place)

@@ -1,6 +1,6 @@
 import type { Clock } from '#shared/async/index.ts'
 
-/** Lets a loop wait for news or for a time, whichever comes first. */
+/** Lets a loop sleep until it is notified or a timeout expires. */
 export class Bell {
   readonly #clock: Clock
   #waiting: (() => void)[] = []
@@ -15,7 +15,7 @@ export class Bell {
     for (const go of waiting) go()
   }
 
-  /** Resolves at the next ring, or after `milliseconds`; `Infinity` waits for the ring alone. */
+  /** Pass `Infinity` to wait without a timeout. */
   wait(milliseconds: number): Promise<void> {
     return new Promise(resolve => {
       const timer = Number.isFinite(milliseconds) ? this.#clock.after(milliseconds, () => go()) : null

@@ -1,14 +1,14 @@
 import type { Changes } from './types.ts'
 
-/** Changes that are remembered; whoever looks more rarely looks at everything anew. */
+/** A consumer that falls further behind must rescan all objects. */
 const longest = 4096
 
-/** Remembers which objects of a store changed last. */
+/** Tracks which objects in a store changed recently. */
 export class ChangeLog implements Changes {
   #version = 0
-  /** Keys by the version that their change made, the last one last. */
+  /** Oldest first. */
   #log: { readonly version: number; readonly key: string }[] = []
-  /** Changes up to this version are forgotten. */
+  /** Changes up to this version have been discarded. */
   #forgotten = 0
 
   get version(): number {
@@ -22,7 +22,7 @@ export class ChangeLog implements Changes {
     this.#forgotten = dropped.at(-1)?.version ?? this.#forgotten
   }
 
-  /** Any object may have changed. */
+  /** Marks every object as possibly changed. */
   noteAll(): void {
     this.#forgotten = ++this.#version
     this.#log = []

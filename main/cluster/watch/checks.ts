@@ -24,7 +24,7 @@ export async function mayHaveMissedEvents(check: Connection, clock: Clock): Prom
       return true
     }
   } catch {
-    // A broken check says nothing about the watch.
+    // A failed check is not evidence of a problem with the watch.
     return false
   } finally {
     limit.cancel()

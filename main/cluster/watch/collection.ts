@@ -39,8 +39,8 @@ const confirmJitterMs = 500
 const openingBrace = 0x7b
 
 /**
- * Carries out steps on one collection of the server: each is one request, or the pages of one
- * list, whose content goes to the store, and ends with an outcome.
+ * Runs a reflector's steps against one collection. Each step is a request or a paginated list that writes to
+ * the store and returns an outcome.
  */
 export class CollectionReader implements Pulsing, ProbeSource {
   readonly #api: ApiClient
@@ -50,11 +50,11 @@ export class CollectionReader implements Pulsing, ProbeSource {
   readonly #store: WatchStore
   readonly #phases: Phases
   readonly #environment: WatchEnvironment
-  /** Ends the requests of the step that is running, not its renewal. */
+  /** Aborts the current step's requests. */
   #step = new AbortController()
   readonly #closed = new AbortController()
   #interruption: Outcome | null = null
-  /** By the clock's `elapsed`, as are the next two. */
+  /** This, `#openedAt` and `lastByteAt` are values of `clock.elapsed()`. */
   #startedAt = 0
   #connection: Connection | null = null
   #openedAt: number | null = null
@@ -105,12 +105,12 @@ export class CollectionReader implements Pulsing, ProbeSource {
       .catch(() => false)
   }
 
-  /** The server may be another one than before: the next watch asks whether it knows our version. */
+  /** The server may have been replaced, so the next watch verifies the resource version. */
   distrust(): void {
     this.#wasAway = true
   }
 
-  /** @returns how the step came out, and for how many milliseconds its connection was open */
+  /** Returns the step's outcome and how long its connection was open. */
   async perform(step: Step): Promise<{ readonly outcome: Outcome; readonly lived: number }> {
     this.#step = new AbortController()
     this.#interruption = null
@@ -120,7 +120,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return { outcome, lived: this.#openedAt === null ? 0 : this.#now() - this.#openedAt }
   }
 
-  /** Ends the step that is running, unless its request is younger than `milliseconds`. */
+  /** Interrupts the current step, unless its request is younger than `minAgeMs`. */
   interrupt(outcome: Outcome, milliseconds: number): void {
     if (this.#now() - (this.#openedAt ?? this.#startedAt) < milliseconds) return
     if (this.#connection !== null) this.#connection.interrupt(outcome)
@@ -143,7 +143,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       const check = await this.#open(milliseconds, this.#closed.signal, signal =>
         checkRequest(this.#parts(signal), version),
       )
-      // The answer tells that the server lives; what it holds comes by and by.
+      // The headers show that the server is alive. Read the body in the background.
       void mayHaveMissedEvents(check, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
         if (!hasMissed || !isStillSilent) return
@@ -153,10 +153,10 @@ export class CollectionReader implements Pulsing, ProbeSource {
       return 'alive'
     } catch (error) {
       if (!isAppError(error)) return 'alive'
-      // A right that was taken back ends no watch by itself: servers ask at its start only.
+      // Servers authorize a watch only when it starts, so a revoked permission does not end it.
       if (error.body.kind === 'denied' || error.body.status === 410)
         connection.interrupt({ type: 'failed', error: error.body })
-      // An answer of any kind comes from a living server; the old stream may serve on.
+      // Any HTTP response means the server is alive, so the existing stream can continue.
       return error.body.kind === 'unreachable' ? 'silent' : 'alive'
     }
   }
@@ -195,7 +195,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     } catch (error) {
       if (this.#interruption !== null) return this.#interruption
       if (error instanceof LineTooLong) return this.#malformed(error.message)
-      // The parser's own words quote the answer, which may be anything.
+      // Do not use the parser's message, which quotes untrusted response content.
       if (error instanceof SyntaxError) return this.#malformed('invalid JSON')
       if (!isAppError(error)) throw error
       if (error.body.reason === headerTimeout) {
@@ -252,7 +252,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   async #list(step: 'pages' | 'poll'): Promise<Outcome> {
-    // Between two polls the rows are as live as they get; only the first list shows progress.
+    // Later polls refresh silently. Only the first list shows progress.
     const isQuiet = step === 'poll' && this.#phases.isSynced
     if (!isQuiet) this.#phases.listing()
     const decoder = this.#decoder()
@@ -332,7 +332,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     }
   }
 
-  /** Takes in lines; an outcome ends the stream. */
+  /** Applies watch events. Returns an outcome if the stream must end. */
   async #read(decoder: Decoder, lines: Iterable<Buffer>): Promise<Outcome | null> {
     const { slicer } = this.#environment
     for (const line of lines) {
@@ -373,7 +373,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     }
   }
 
-  /** During initial events an object's own version is no place to go on from. */
+  /** The version of an initial event is not a valid resume point. */
   #advance(version: string): null {
     if (this.version === '') this.#received++
     else if (version !== '') this.version = version
@@ -416,12 +416,12 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return this.#environment.delivery.hasStreamed ? streamTimeoutMs : firstStreamTimeoutMs
   }
 
-  /** The number of objects, for the progress line; without it there is just no total. */
+  /** Fetches the total for the progress indicator, on a best-effort basis. */
   async #count(signal: AbortSignal): Promise<void> {
     try {
       const response = await this.#api.session.request(countRequest(this.#parts(signal)))
       const page = this.#decoder().page(await response.json())
-      // Servers leave the number out where selectors are used, and where one page held everything.
+      // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.progress(this.#received, page.remaining + 1)
     } catch (error) {
@@ -479,7 +479,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return { type: 'malformed', error: this.#inPlace({ kind: 'serverFault', message }) }
   }
 
-  /** @param rest what came after the last line end */
+  /** @param rest the bytes after the last newline */
   #ending(rest: Buffer): Outcome {
     if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')

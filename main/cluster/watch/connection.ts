@@ -6,13 +6,12 @@ import type { Outcome } from './decisions.ts'
 /** `reason` of the error for response headers that did not arrive in time. */
 export const headerTimeout = 'WatchHeaderTimeout'
 
-/** What `Connection.next` found: bytes, the end of the answer, or that it was interrupted. */
 export type Chunk =
   | { readonly type: 'bytes'; readonly bytes: Uint8Array }
   | { readonly type: 'end' }
   | { readonly type: 'interrupted'; readonly outcome: Outcome }
 
-/** The open answer of one watch. Reading it can be interrupted at any time with an outcome. */
+/** An open watch response. A pending read can be interrupted with an outcome. */
 export class Connection {
   readonly #response: ApiResponse
   readonly #abort: (isOpen: boolean) => void
@@ -28,10 +27,8 @@ export class Connection {
   }
 
   /**
-   * Sends a request and waits for the head of its answer.
-   * @param milliseconds until the head must be there
-   * @param signal gives up waiting, too
-   * @throws AppError of kind `unreachable` when the time is over, else what the session throws
+   * Sends a request and waits for the response headers.
+   * @throws AppError `unreachable` on timeout, or any error from the session
    */
   static async open(
     session: ClusterSession,
@@ -63,7 +60,7 @@ export class Connection {
     }
   }
 
-  /** @throws what breaks the connection */
+  /** @throws if the connection fails */
   next(): Promise<Chunk> {
     return new Promise((resolve, reject) => {
       if (this.#interruption !== null) {
@@ -78,14 +75,14 @@ export class Connection {
     })
   }
 
-  /** Ends reading with `outcome`; the first interruption counts. */
+  /** Ends reading with `outcome`. Only the first call has an effect. */
   interrupt(outcome: Outcome): void {
     this.#interruption ??= outcome
     this.#release?.({ type: 'interrupted', outcome: this.#interruption })
   }
 
   close(): void {
-    // What ended in order leaves its connection to the next request.
+    // Do not abort a completed response, so that its socket can be reused.
     this.#abort(!this.#hasEnded)
     if (!this.#hasEnded) this.#response.dispose()
   }
@@ -101,7 +98,7 @@ function noAnswer(request: ApiRequest, milliseconds: number, session: ClusterSes
   }
 }
 
-/** The error as data; what is no `AppError` came from the connection. */
+/** Treats anything other than an AppError as a connection failure. */
 export function connectionError(error: unknown, session: ClusterSession, purpose: string): AppErrorBody {
   if (isAppError(error)) return error.body
   const reason = error instanceof Error ? error.message : String(error)

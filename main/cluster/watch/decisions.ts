@@ -1,49 +1,47 @@
 import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 
 /**
- * What a reflector can do next: read everything and go on in one stream, read everything by
- * pages, watch from the version it has, or read by pages again and again.
+ * A reflector's next action: a streaming list, a paginated list, a watch from the last version, or a periodic
+ * list.
  */
 export type Step = 'stream' | 'pages' | 'watch' | 'poll'
 
-/** How a step came out. */
 export type Outcome =
   /** A list is complete. */
   | { readonly type: 'listed' }
-  /** The server closed the watch in order, as it does after `timeoutSeconds`. */
+  /** The server closed the watch normally, e.g. after `timeoutSeconds`. */
   | { readonly type: 'ended' }
   /** The connection of a live watch broke. */
   | { readonly type: 'cut'; readonly error: AppErrorBody }
-  /** The connection is there and silent, and so is the server. */
+  /** The connection is open, but neither it nor the server responds. */
   | { readonly type: 'stalled'; readonly error: AppErrorBody }
-  /** Another stream took over from the same version. */
+  /** Restart the watch from the same version. */
   | { readonly type: 'renewed' }
-  /** The machine woke up, or the session is back: what was waited for is tried now. */
+  /** The machine resumed from sleep or the session reconnected, so retry now. */
   | { readonly type: 'woken' }
   /** A streaming list did not complete: the server ignored `sendInitialEvents`, or a proxy interferes. */
   | { readonly type: 'endless' }
-  /** A line or a page that cannot be read. */
+  /** An event or page could not be parsed. */
   | { readonly type: 'malformed'; readonly error: AppErrorBody }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
-/** What decisions depend on. */
 export interface Memory {
   readonly canList: boolean
   readonly canWatch: boolean
-  /** False once the server refused `sendInitialEvents`. */
+  /** False once the server has rejected `sendInitialEvents`. */
   readonly canStream: boolean
   /** True when there is a version to watch from. */
   readonly hasVersion: boolean
-  /** Failures in a row since the last answer that served. */
+  /** Consecutive failures. */
   readonly failures: number
-  /** Lists started again in a row, without a calm stretch of watching between. */
+  /** Consecutive relists without a stable watch in between. */
   readonly relists: number
 }
 
-/** What to show from now on; `keep` leaves it as it is. */
+/** The status to display. `keep` leaves it unchanged. */
 export type Show =
   | { readonly type: 'keep' }
-  /** Nothing yet, but stale unless the next step is answered within a moment. */
+  /** Becomes stale unless the next step gets a response soon. */
   | { readonly type: 'staleSoon'; readonly error: AppErrorBody }
   | { readonly type: 'stale'; readonly error: AppErrorBody }
   | { readonly type: 'relisting'; readonly reason: AppErrorBody }
@@ -57,8 +55,8 @@ export interface Decision {
   readonly show: Show
   readonly step: Step
   /**
-   * How long to wait before the step: `backoff` grows with the
-   * failures in a row, from almost nothing at 0; `hold` waits for news of the session or of discovery, and looks again now and then.
+   * The delay before the step. `backoff` grows with consecutive failures, starting near zero. `hold` waits
+   * for a session or discovery change, and rechecks periodically.
    */
   readonly wait:
     | { readonly type: 'none' }
@@ -67,35 +65,35 @@ export interface Decision {
     | {
         readonly type: 'backoff'
         readonly failures: number
-        /** Milliseconds; for a server that answers, if only with errors. */
+        /** Caps the backoff for a reachable server that returns errors. */
         readonly atMost?: number
       }
     | { readonly type: 'hold'; readonly recheck: number }
 }
 
-/** A permission or a kind may come back without anybody telling. */
+/** There is no notification when a permission or kind is restored, so poll for it. */
 const recheckDenied = 10_000
 const recheckGone = 30_000
 
-/** A server that answers with errors is back from one moment to the next, and nobody tells. */
+/** A server that returns errors can recover at any time, so keep retrying often. */
 const faultRetryMost = 5000
 
 const keep: Show = { type: 'keep' }
 const atOnce = { type: 'none' } as const
 
-/** The first step of a target, by the verbs that discovery names; null when there is none. */
+/** Returns null if the resource cannot be listed. */
 export function firstStep(memory: Memory): Step | null {
   if (!memory.canList) return null
   return memory.canWatch && memory.canStream ? 'stream' : memory.canWatch ? 'pages' : 'poll'
 }
 
-/** A stream that was open this long worked: the next failure is a new one. */
+/** A connection that stays open this long resets the failure count. */
 const soundAfter = 1000
 const calmAfter = 30_000
 
 /**
- * Where to go after `outcome` of `step`.
- * @param lived milliseconds that the step's connection was open
+ * Chooses the next step.
+ * @param openMs how long the previous step's connection was open
  */
 export function decide(before: Memory, step: Step, outcome: Outcome, lived: number): Decision {
   const memory = settled(before, lived)
@@ -136,10 +134,7 @@ function settled(memory: Memory, lived: number): Memory {
   }
 }
 
-/**
- * True when the server has not reached the version that was asked for ("Too large resource
- * version"): its store was restored from an older state.
- */
+/** Detects "Too large resource version", which means that storage was restored from an older state. */
 export function isVersionAhead({ status, message, causes = [] }: AppErrorBody): boolean {
   return status === 504 && /too large resource version/i.test([message, ...causes].join('\n'))
 }
@@ -154,7 +149,7 @@ function wentBack(error: AppErrorBody): AppErrorBody {
   }
 }
 
-/** The same again, at once unless the connection was hardly open: such ends could come in a loop. */
+/** Backs off only after short-lived connections, to avoid a tight loop. */
 function again(memory: Memory, lived: number, show: Show): Decision {
   const failures = lived >= soundAfter ? 0 : memory.failures + 1
   return {
@@ -170,19 +165,18 @@ function afterList(memory: Memory, step: Step): Decision {
   return { memory: next, show: keep, step: resume(next), wait: step === 'poll' ? { type: 'poll' } : atOnce }
 }
 
-/** The step that continues from what is there. */
 function resume(memory: Memory): Step {
   if (!memory.canWatch) return 'poll'
   return memory.hasVersion ? 'watch' : memory.canStream ? 'stream' : 'pages'
 }
 
-/** Reads everything again, the rows in place; the first time at once, then ever more slowly. */
+/** Relists while keeping the current rows. Repeated relists back off. */
 function relist(memory: Memory, step: Step, reason: AppErrorBody): Decision {
   const isUnreadable = reason.kind === 'serverFault'
   const next = { ...memory, hasVersion: false, relists: memory.relists + 1 }
   return {
     memory: next,
-    // Once may be an accident; what cannot be read twice in a row will hardly be better the third time.
+    // One malformed response may be a fluke. Show an error after two in a row.
     show:
       isUnreadable && memory.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
     step: step === 'pages' && memory.canWatch ? 'pages' : resume(next),
@@ -222,14 +216,14 @@ function afterFailure(memory: Memory, step: Step, error: AppErrorBody): Decision
 }
 
 function retry(memory: Memory, step: Step, error: AppErrorBody): Decision {
-  // A server that was not there may come back with an older store, whose versions soon pass those
-  // that were seen of the newer one: nothing tells the two apart, so everything is read again.
+  // A restarted server may have an older store whose versions soon pass the last seen version. That cannot be
+  // detected, so relist.
   const hasVersion = memory.hasVersion && error.reason !== 'ECONNREFUSED'
   const next = { ...memory, failures: memory.failures + 1, hasVersion }
   const seconds = error.retryAfterSeconds
-  // A server that fails on the streamed list may well serve pages: try them in turn.
+  // A server that fails streaming lists may still serve pages, so alternate between them.
   const tryPages = step === 'stream' && error.kind === 'serverFault' && memory.failures % 2 === 1
-  // A watch cache starts on first use. If it cannot start, the message goes on to say why.
+  // A watch cache initializes on first use. If that fails, the message also includes a reason.
   const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && memory.failures < 2
   return {
     memory: next,
@@ -246,7 +240,7 @@ function retry(memory: Memory, step: Step, error: AppErrorBody): Decision {
   }
 }
 
-/** Watching and listing are separate permissions: without the first, lists are read repeatedly. */
+/** Watch and list are separate permissions, so fall back to polling if only watch is forbidden. */
 function afterDenial(memory: Memory, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') {
     const next = { ...memory, canStream: false }
@@ -274,7 +268,7 @@ function kindGone(memory: Memory, error: AppErrorBody): Decision {
   }
 }
 
-/** 400, 405 and 422: the server does not do what was asked for; a lesser step may. */
+/** Handles 400, 405 and 422 by falling back to a simpler step. */
 function afterRefusal(memory: Memory, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') {
     const next = { ...memory, canStream: false }

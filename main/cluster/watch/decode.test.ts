@@ -41,7 +41,7 @@ describe('rows', () => {
     creationTimestamp: '2026-01-01T00:00:00Z',
   }
 
-  // The name before managedFields, everything else behind: what a careless cut would lose.
+  // Most fields follow managedFields here, so a naive fast path would lose them.
   const { name, ...others } = metadata
   const split = { name, managedFields: managed, ...others }
 

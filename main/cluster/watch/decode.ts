@@ -13,13 +13,12 @@ import { errorOfStatus } from './status.ts'
 import type { DecodeOptions, Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
 import { withoutManagedFields } from './withoutManagedFields.ts'
 
-/** What one line of a watch says. */
 export type WatchEvent =
   | { readonly type: 'columns'; readonly columns: readonly ReceivedColumn[] }
   | { readonly type: 'put' | 'remove'; readonly item: Received }
   | { readonly type: 'bookmark'; readonly version: string; readonly endsInitialEvents: boolean }
   | { readonly type: 'error'; readonly error: AppErrorBody }
-  /** Not what a watch sends; `why` says so in words and quotes nothing: it goes to the log. */
+  /** `reason` is logged, so it must not quote the response. */
   | { readonly type: 'malformed'; readonly why: string }
 
 export interface ListPage {
@@ -30,13 +29,13 @@ export interface ListPage {
   readonly version: string
   /** Token of the next page; empty after the last. */
   readonly continue: string
-  /** Objects after this page, where the server says. */
+  /** The server's `remainingItemCount`, if present. */
   readonly remaining: number | null
 }
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** Reads the answers of one stream. Content is not trusted: an odd shape is an outcome, not a crash. */
+/** Decodes the responses of one list or watch. Malformed content is reported, not thrown. */
 export class Decoder {
   readonly #form: Form
   readonly #apiVersion: string
@@ -48,10 +47,10 @@ export class Decoder {
   readonly parseJson: (text: string) => unknown
   /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
   hasSeenChange = false
-  /** Prints what came as plain objects where rows were asked for. */
+  /** Generates cells if the server returns plain objects instead of a Table. */
   #printer: Printer | null = null
 
-  /** @param kind of one object, for lists whose items do not say; may be empty. */
+  /** @param kind fallback for list items that omit their kind; may be empty */
   constructor(form: Form, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
     this.#keepsRowObjects = options.keepsRowObjects === true
     this.parseJson = options.isExact ? parseExact : JSON.parse
@@ -61,7 +60,6 @@ export class Decoder {
     this.#kind = kind
   }
 
-  /** The events of one line, in order. */
   *events(line: Buffer): Generator<WatchEvent> {
     const event = this.#parse(line)
     if (!isMapping(event) || typeof event.type !== 'string' || !isMapping(event.object)) {
@@ -77,7 +75,7 @@ export class Decoder {
         yield* this.#changes(type === 'DELETED' ? 'remove' : 'put', object)
         return
       case 'BOOKMARK':
-        // Columns come with the first event of a connection: of an empty list that is the bookmark.
+        // The first event carries the columns. For an empty list, that is the bookmark.
         yield* this.#tableColumns(object)
         yield bookmarkOf(object)
         return
@@ -89,12 +87,12 @@ export class Decoder {
     }
   }
 
-  /** @returns null when the answer is no list. */
+  /** Returns null if the response is not a list. */
   page(answer: unknown): ListPage | null {
     if (!isMapping(answer)) return null
     const hasRows = isTable(answer)
     const entries = hasRows ? answer.rows : answer.items
-    // An empty list is `null` in the JSON of some servers.
+    // Some servers encode an empty list as `null`.
     if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
     const metadata = isMapping(answer.metadata) ? answer.metadata : {}
     const columns = hasRows ? this.#columnsOf(answer) : this.#printedColumns()
@@ -170,7 +168,7 @@ export class Decoder {
     const item = itemOf(value.metadata, [], null)
     if (item === null) return null
     const object = {
-      // First as well, so that apiVersion and kind lead the printed object.
+      // Also spread first, so that apiVersion and kind are printed first.
       ...this.#typeOf(value),
       ...value,
       ...this.#typeOf(value),
@@ -181,7 +179,7 @@ export class Decoder {
       : { ...item, object }
   }
 
-  /** Items of lists do not name their kind, and metadata forms name their own. */
+  /** List items omit their kind, and metadata responses use PartialObjectMetadata. */
   #typeOf(value: Fields): { readonly apiVersion: string; readonly kind: string } {
     const isOwn = typeof value.kind === 'string' && value.kind !== 'PartialObjectMetadata'
     return isOwn && typeof value.apiVersion === 'string'
@@ -209,7 +207,7 @@ function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
     : { type, item }
 }
 
-/** A bookmark of a Table watch is a Table whose row carries the version. */
+/** In a Table watch, the bookmark's version is in its first row. */
 function bookmarkOf(object: Fields): WatchEvent {
   const row: unknown = isTable(object) && Array.isArray(object.rows) ? object.rows[0] : undefined
   const carrier = isMapping(row) && isMapping(row.object) ? row.object : object

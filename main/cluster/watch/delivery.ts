@@ -1,6 +1,6 @@
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 
-/** Whether watch events reach us as the server sends them. `buffered` also covers "could not be confirmed". */
+/** Whether a proxy delays watch events. `buffered` also covers "could not be confirmed". */
 export type DeliveryState = 'unknown' | 'direct' | 'buffered'
 
 export interface ProbeSource {
@@ -13,12 +13,12 @@ export interface ProbeSource {
 const firstDeadlineMs = 1200
 /** A connection that has worked gets more time before every watch switches to polling. */
 const recheckDeadlineMs = 5000
-/** A probe outlives the deadline, so that a slow server still proves itself. */
+/** Longer than the deadline, so that a slow server can still be confirmed as direct. */
 const probeTimeoutMs = 25_000
 const probeRetryMs = 500
 const retryStreamingAfterMs = 300_000
 
-/** What one context has learned about the proxies between Gatehouse and the API server. */
+/** Detects buffering proxies between Gatehouse and one context's API server. */
 export class Delivery {
   readonly state = new Observable<DeliveryState>('unknown')
   readonly #clock: Clock
@@ -77,7 +77,7 @@ export class Delivery {
   }
 
   async #run(source: ProbeSource): Promise<void> {
-    // Take turns, in case one collection cannot be watched.
+    // Rotate the sources, in case one collection cannot be watched.
     this.#sources.delete(source)
     this.#sources.add(source)
     const probe = new AbortController()
@@ -86,7 +86,7 @@ export class Delivery {
     const isDirect = await source.probe(probe.signal)
     if (probe.signal.aborted) return
     if (isDirect) this.#confirm()
-    // An error response is no reason to give up watches that have worked.
+    // An error response does not indicate buffering, so keep watching.
     else if (this.state.get() === 'direct') this.stop()
     else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failures++, probeTimeoutMs))
   }

@@ -3,13 +3,13 @@ import type { Delivery } from './delivery.ts'
 import type { Pulse } from './pulse.ts'
 import type { Slicer } from './slicer.ts'
 
-/** A note for the log: what happened, and to which watch. Never holds content of objects. */
+/** Messages must never include object content. */
 export type WatchLog = (level: 'info' | 'warn' | 'error', message: string, error?: unknown) => void
 
-/** What all reflectors of a context share. */
+/** Dependencies shared by all reflectors of a context. */
 export interface WatchEnvironment {
   readonly clock: Clock
-  /** Numbers in [0, 1). */
+  /** Returns numbers in [0, 1). */
   readonly random: () => number
   readonly log: WatchLog
   readonly slicer: Slicer

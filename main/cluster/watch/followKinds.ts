@@ -3,19 +3,19 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import { backgroundStores, ObjectWatchShare } from './objectStore.ts'
 import type { Watches } from './types.ts'
 
-/** Kinds that come and go with these objects. */
+/** Resources that add or remove kinds. */
 const definitions = [
   { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' },
   { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' },
 ]
 
-/** A server takes a moment to serve what a new definition promises; the second look catches it. */
+/** The server needs a moment to start serving a new CRD, so refresh twice. */
 const looksAfter = [300, 2500]
 
 /**
- * Reads discovery again whenever a CRD or an APIService changes, so that a new kind appears
- * without a reconnect. Where they may not be watched, discovery's own rereading has to do.
- * @returns ends the watches
+ * Refreshes discovery when a CRD or APIService changes, so that new kinds appear without a reconnect. If
+ * watching them is forbidden, only the regular discovery refresh applies.
+ * @returns a function that stops the watches
  */
 export function followKinds(api: ApiClient, watches: Watches, clock: Clock): () => void {
   let timers: readonly Timer[] = []

@@ -1,9 +1,12 @@
 /**
- * Collections of the cluster kept current. A reflector for each context, resource, scope and
- * selectors lists and then watches; equal targets share it. Whatever happens on the way has a
- * name and a phase: 410 lists again while the rows stay, 401 waits for a login, 403 says what is
- * denied and where reading is allowed, 404 is a kind that is gone, 429 waits as told; a lost or
- * silent connection is stale within seconds and comes back by itself.
+ * Keeps collections in sync with the cluster. One reflector lists and watches each combination of context,
+ * resource, namespace and selectors. Errors map to phases:
+ * - 401 waits for a login.
+ * - 403 reports the denial and the namespaces that are readable.
+ * - 404 means that the kind was removed.
+ * - 410 relists while keeping the rows.
+ * - 429 honors Retry-After.
+ * - A lost or silent connection becomes stale within seconds and reconnects automatically.
  */
 
 export { Decoder, isTable } from './decode.ts'

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 
-/** A line longer than the limit: no watch event is, so the stream cannot be what it claims. */
+/** No real watch event is this long, so the stream is invalid. */
 export class LineTooLong extends Error {
   constructor(limit: number) {
     super(`a line is longer than ${limit} bytes`)
@@ -11,15 +11,15 @@ export class LineTooLong extends Error {
 const newline = 0x0a
 
 /**
- * Cuts a stream of bytes at line ends. Lines are bytes still: a character that two chunks share
- * is whole again once its line is, and parts of a line that nobody reads are never decoded.
+ * Splits a byte stream into lines without decoding it. This keeps multi-byte characters intact across chunks
+ * and lets callers skip parts of a line.
  */
 export class LineSplitter {
   readonly #limit: number
   #pending: Buffer[] = []
   #pendingLength = 0
 
-  /** @param limit most bytes of a line; etcd refuses objects over a few megabytes. */
+  /** @param limit maximum bytes per line; etcd rejects objects above a few megabytes */
   constructor(limit = 64 * 1024 * 1024) {
     this.#limit = limit
   }
@@ -29,7 +29,7 @@ export class LineSplitter {
   }
 
   /**
-   * Lines that `chunk` completes, without their ends; blank ones are left out.
+   * Yields the non-empty lines that `chunk` completes, without their newlines.
    * @throws LineTooLong
    */
   *push(chunk: Uint8Array): Generator<Buffer> {
@@ -43,7 +43,7 @@ export class LineSplitter {
     if (start < bytes.length) this.#keep(bytes.subarray(start))
   }
 
-  /** What is left when the stream has ended: a line that was cut off, or a last one without an end. */
+  /** Returns the bytes after the last newline. */
   rest(): Buffer {
     return this.#complete(Buffer.alloc(0))
   }

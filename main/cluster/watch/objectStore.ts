@@ -12,7 +12,7 @@ export class ObjectStore implements WatchStore {
   readonly objects = new Map<string, KubeObject>()
   readonly changes = new ChangeLog()
   readonly #listeners = new Set<() => void>()
-  /** Keys of the list that is being read; null between lists. */
+  /** Keys seen in the current list, or null if no list is in progress. */
   #listed: Set<string> | null = null
 
   setColumns(): void {
@@ -27,7 +27,7 @@ export class ObjectStore implements WatchStore {
     if (object === null) return
     const key = `${namespace}/${name}`
     this.#listed?.add(key)
-    // Polling lists unchanged objects again and again.
+    // Polling relists unchanged objects, so skip those.
     if (this.#listed !== null && isDeepStrictEqual(this.objects.get(key), object)) return
     this.objects.set(key, object)
     this.changes.note(key)
@@ -68,7 +68,7 @@ export class ObjectStore implements WatchStore {
 }
 
 export const objectStores: StoreKind<ObjectStore> = { form: 'objects', create: () => new ObjectStore() }
-/** For objects that only tell that something changed. */
+/** For watches that are only used to detect changes. */
 export const backgroundStores: StoreKind<ObjectStore> = {
   form: 'metadata',
   isBackground: true,
@@ -76,7 +76,7 @@ export const backgroundStores: StoreKind<ObjectStore> = {
 }
 export const metadataStores: StoreKind<ObjectStore> = { form: 'metadata', create: () => new ObjectStore() }
 
-/** One share of an object stream, with listeners of its own. */
+/** A handle to a shared object watch, with its own throttled listeners. */
 export class ObjectWatchShare implements ObjectWatch {
   readonly #shared: SharedWatch<ObjectStore>
   readonly #clock: Clock

@@ -3,12 +3,11 @@ import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { SessionState, SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
 import type { Show } from './decisions.ts'
 
-/** A lost stream that is back within this time was never worth a word. */
+/** A watch that reconnects within this time is not reported as stale. */
 const quietReconnect = 1500
-/** Progress is told this often at most, in milliseconds. */
 const progressEvery = 50
 
-/** The phase that a stream shows, from what happens to it. */
+/** Derives the displayed phase of a watch from its events. */
 export class Phases {
   readonly #clock: Clock
   readonly #phase = new Observable<SourcePhase>({ phase: 'waiting' })
@@ -16,9 +15,9 @@ export class Phases {
   #toldAt = Number.NEGATIVE_INFINITY
   #received = 0
   #total: number | null = null
-  /** When the rows were last known to be right. */
+  /** When the rows were last known to be up to date. */
   #currentAt: number
-  /** True from the first complete list on. */
+  /** True once the first list has completed. */
   isSynced = false
 
   constructor(clock: Clock) {
@@ -30,7 +29,6 @@ export class Phases {
     return this.#phase
   }
 
-  /** The session cannot be used now. */
   sessionAway({ phase, reason }: SessionState): void {
     if (phase === 'loginNeeded')
       this.#set({ phase: 'loginNeeded', error: reason ?? noReason('loginNeeded'), ...this.#age() })
@@ -42,12 +40,12 @@ export class Phases {
     this.#received = 0
     this.#total = null
     const shown = this.#phase.get().phase
-    // What was said to be wrong stands until something comes.
+    // Keep showing any error until data arrives.
     if (shown === 'waiting') this.#set({ phase: 'loading', received: 0, total: null })
     else if (this.isSynced && shown === 'live') this.#relisting(undefined)
   }
 
-  /** @param total of the list; null when the server does not say */
+  /** @param total null if the server does not report it */
   progress(received: number, total: number | null): void {
     this.#received = received
     this.#total = total ?? this.#total
@@ -68,7 +66,7 @@ export class Phases {
       this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
   }
 
-  /** Something came on a live stream, or it ended just now: the rows were right until here. */
+  /** Records that the rows are up to date as of now. */
   seen(): void {
     this.#currentAt = this.#clock.now()
   }
@@ -80,7 +78,7 @@ export class Phases {
     this.#stale(error, null)
   }
 
-  /** @param retryAt when the next step begins; null when nobody knows */
+  /** @param retryAt when the next step starts, or null if unknown */
   show(show: Show, retryAt: number | null): void {
     switch (show.type) {
       case 'keep':
@@ -123,13 +121,13 @@ export class Phases {
     this.#pending = null
   }
 
-  /** Without rows there is nothing that could be old: the first list has failed so far. */
+  /** Before the first list completes there are no stale rows, so report a failure. */
   #stale(reason: AppErrorBody, retryAt: number | null): void {
     if (this.isSynced) this.#set({ phase: 'stale', since: this.#currentAt, reason, retryAt })
     else this.#set({ phase: 'failed', error: reason })
   }
 
-  /** Until when the rows that are kept were right; nothing where there are none. */
+  /** When the rows were last up to date, if there are any. */
   #age(): { readonly since?: number } {
     return this.isSynced ? { since: this.#currentAt } : {}
   }

@@ -6,11 +6,10 @@ import { PlainSession } from '#test/support/watch/index.ts'
 import { Phases } from './phases.ts'
 import { Pulse, type Pulsing } from './pulse.ts'
 
-/** A clock that is moved by hand and runs what is due. */
 class HandClock implements Clock {
   time = 1_000_000
   timers: { readonly due: number; readonly run: () => void }[] = []
-  /** How far the date is from where time put it. */
+  /** Offset of the wall clock from monotonic time. */
   dateOffset = 0
   now = () => this.time + this.dateOffset
   elapsed = () => this.time

@@ -3,14 +3,14 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 
-/** A watched or polled collection, as the pulse sees it. */
+/** A watched or polled collection. */
 export interface Pulsing {
   /** When its watch last received data, by `Clock.elapsed`. */
   readonly lastByteAt: number
   readonly isWatching: boolean
   /** No view shows the collection, so other watches are checked first. */
   readonly isBackground: boolean
-  /** Sends one request to find out whether the watch has missed an event. `silent`: no response in time. */
+  /** Checks whether the watch has missed an event. Returns `silent` if the request times out. */
   check(timeoutMs: number): Promise<'alive' | 'silent'>
   /** Called when this watch stops responding, or with `lostAt` when the whole server does. */
   stalled(error: AppErrorBody, lostAt?: number): void

@@ -9,9 +9,9 @@ import { Phases } from './phases.ts'
 import { targetWords } from './target.ts'
 import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
 
-/** A request this young is newer than the news that woke us, in milliseconds. */
+/** A request this recent was sent after the wake-up, so it is not restarted. */
 const freshFor = 200
-/** After a stretch of watching this long, in milliseconds, the same failure is news again. */
+/** A repeated failure is logged again if the watch was stable for this long in between. */
 const calmAfter = 30_000
 const pollIntervalMs = 5000
 const maxPollIntervalMs = 30_000
@@ -21,9 +21,8 @@ const maxRecheckMs = 300_000
 const reconnect = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
 
 /**
- * Keeps one store equal to one collection of the server: performs a step, lets the decisions say
- * what follows from its outcome, shows that, waits, and goes on. It waits for the session where it
- * must, and wakes with it.
+ * Keeps a store in sync with a server collection. Each iteration runs a step, passes its outcome to `decide`,
+ * updates the phase and waits. Pauses while the session is unavailable.
  */
 export class Reflector {
   readonly #api: ApiClient
@@ -32,9 +31,9 @@ export class Reflector {
   readonly #environment: WatchEnvironment
   readonly #phases: Phases
   readonly #reader: CollectionReader
-  /** Ends waiting for a retry. */
+  /** Interrupts the wait before a retry. */
   readonly #bell: Bell
-  /** Rings at every change of the session, for those who can do nothing without it. */
+  /** Notified on every session state change. */
   readonly #sessionBell: Bell
   readonly #subscriptions: readonly Unsubscribe[]
   #sessionPhase: SessionPhase
@@ -45,7 +44,7 @@ export class Reflector {
   /** Rechecks since the collection was last readable. */
   #rechecks = 0
   #offer: string
-  /** The outcome that the log has: the same one is not said again with every attempt. */
+  /** Prevents logging the same error on every attempt. */
   #noted = ''
 
   constructor(
@@ -107,7 +106,7 @@ export class Reflector {
         const result = await this.#perform(step)
         if (this.#isClosed) return
         const { lived } = result
-        // What failed across a wake says nothing of the time after it.
+        // Ignore failures of requests that started before a wake-up.
         const isOld = result.outcome.type === 'failed' && wakes !== this.#wakes
         const outcome: Outcome = isOld ? { type: 'woken' } : result.outcome
         const hasVersion = this.#reader.version !== ''
@@ -120,7 +119,7 @@ export class Reflector {
           continue
         }
       }
-      // After a long wait the server may offer, and allow, other things than before.
+      // Supported verbs and permissions may have changed during a long wait.
       memory = this.#abilities()
       step = firstStep(memory)
     }
@@ -153,7 +152,7 @@ export class Reflector {
     this.#reader.deliveryChanged()
   }
 
-  /** Shows what was decided and waits as long as was decided, or until news make waiting pointless. */
+  /** Updates the phase, then waits for the delay or an earlier notification. */
   async #follow({ show, wait, memory }: Decision): Promise<void> {
     if (!memory.hasVersion) this.#reader.version = ''
     const delay = this.#delayOf(wait)
@@ -190,7 +189,7 @@ export class Reflector {
         return wait.recheck
       case 'backoff': {
         const { random } = this.#environment
-        // The first retry is quick, yet a hundred streams cut at once do not come back in one instant.
+        // Retry quickly, with jitter so that many watches do not reconnect at once.
         if (wait.failures === 0) return random() * 100
         const delays = backoffDelays(reconnect, random)
         let delay = 0
@@ -201,7 +200,7 @@ export class Reflector {
     }
   }
 
-  /** What discovery says of the kind. What it does not know is tried: the server decides. */
+  /** Assumes that list and watch are supported if the kind is not in discovery. */
   #abilities(): Memory {
     const verbs = this.#api.find(this.#target.resource)?.verbs
     const canWatch = verbs?.includes('watch') ?? true
@@ -215,7 +214,7 @@ export class Reflector {
     }
   }
 
-  /** Requests can succeed in `ready`; in `unreachable`, trying is how one finds out. */
+  /** Also returns in `unreachable`, because only a request can detect recovery. */
   async #sessionReady(): Promise<void> {
     for (;;) {
       const state = this.#api.session.state.get()
@@ -240,8 +239,8 @@ export class Reflector {
   }
 
   /**
-   * A session that tries and fails changes its phase with every attempt: were that a reason to
-   * retry at once, our attempts and its own would drive each other. Only what settles matters.
+   * Retry only on settled phases. A reconnecting session changes phase on every attempt, and retrying each
+   * time would create a feedback loop.
    */
   #sessionChanged(phase: SessionPhase): void {
     const isNew = phase !== this.#sessionPhase
@@ -285,7 +284,6 @@ export class Reflector {
     return targetWords(this.#target, this.#api.find(this.#target.resource)?.namespaced ?? true)
   }
 
-  /** A bug of ours: said where the user looks, and logged. */
   #broke(error: unknown): void {
     this.#environment.log('error', `watch of ${this.#words()} failed`, error)
     const message = `Cannot watch ${this.#words()} because of an internal error. See the log in Diagnostics.`

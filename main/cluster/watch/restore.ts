@@ -7,9 +7,9 @@ const firstRetryMs = 500
 const lastRetryMs = 16_000
 
 /**
- * Asks whether the server has reached a resourceVersion. A server restored from a backup accepts
- * a watch from a later version and then sends nothing. Retries, because a server that has just
- * started fails requests for many reasons.
+ * Checks whether the server has reached a resourceVersion. A server restored from a backup accepts a watch
+ * from a later version and then sends nothing. Retries, because a server that has just started fails requests
+ * for many reasons.
  * @returns the server's error if it has not reached the version
  */
 export async function checkVersionReached(

@@ -2,21 +2,20 @@ import { performance } from 'node:perf_hooks'
 import type { Steps } from '#shared/async/index.ts'
 
 /**
- * Shares the main thread among streams: work goes on for a few milliseconds in one turn of the
- * event loop and is then put off, one stream a turn, so that input and messages get in between
- * while tens of thousands of objects arrive.
+ * Cooperative time slicing for the main thread. Work runs for a few milliseconds per event loop iteration,
+ * one task at a time, so that input stays responsive while large lists load.
  */
 export class Slicer {
   readonly #budget: number
   #turnStarted: number | null = null
   readonly #waiting: (() => void)[] = []
 
-  /** @param budget milliseconds of one turn. */
+  /** @param budgetMs length of a time slice */
   constructor(budget = 6) {
     this.#budget = budget
   }
 
-  /** True when this turn has had its share: then `await pause()`. */
+  /** True if the current slice is used up and the caller should `await pause()`. */
   isSpent(): boolean {
     const now = performance.now()
     if (this.#turnStarted === null) {
@@ -29,7 +28,7 @@ export class Slicer {
     return now - this.#turnStarted > this.#budget
   }
 
-  /** Resolves in a later turn of the event loop, alone in it. */
+  /** Resolves in a later event loop iteration. Each iteration resumes one caller. */
   pause(): Promise<void> {
     return new Promise(resolve => {
       this.#waiting.push(resolve)

@@ -1,9 +1,6 @@
 import type { AppErrorBody, AppErrorKind } from '#shared/errors/index.ts'
 
-/**
- * The error that a watch sends within its stream: a bare Status object, as the body of an answer
- * with that code would be.
- */
+/** Converts the Status object of a watch ERROR event. */
 export function errorOfStatus(status: Readonly<Record<string, unknown>>): AppErrorBody {
   const code = typeof status.code === 'number' ? status.code : 500
   const message = typeof status.message === 'string' ? status.message : 'the watch ended with an error'

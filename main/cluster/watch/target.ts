@@ -2,7 +2,7 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import type { Form, Received, WatchTarget } from './types.ts'
 
-/** Path of the collection, each segment encoded once. @throws AppError `invalid` for what is no name */
+/** @throws AppError `invalid` if a path segment is not a valid name */
 export function collectionPath({ resource, namespace }: WatchTarget): string {
   return resourcePath(resource, { namespace })
 }
@@ -14,7 +14,7 @@ export function targetWords({ resource, namespace }: WatchTarget, isNamespaced: 
   return isNamespaced ? `${kind} in all namespaces` : kind
 }
 
-/** Plain JSON is the last resort of every form: some aggregated servers know nothing else. */
+/** Always includes plain JSON, because some aggregated API servers support nothing else. */
 export function acceptOf(form: Form, verb: 'list' | 'watch'): string {
   switch (form) {
     case 'table':
@@ -44,7 +44,7 @@ export function listRequest(parts: RequestParts, limit: number, token: string): 
   }
 }
 
-/** The smallest list there is, for the number of objects alone. */
+/** A minimal list, used only to count objects. */
 export function countRequest(parts: RequestParts): ApiRequest {
   return {
     ...common({ ...parts, form: 'table' }, 'list'),
@@ -52,7 +52,7 @@ export function countRequest(parts: RequestParts): ApiRequest {
   }
 }
 
-/** A watch that goes on from a version. */
+/** A watch that resumes from a version. */
 export function watchRequest(parts: RequestParts, version: string, timeoutSeconds: number): ApiRequest {
   return {
     ...common(parts, 'watch'),
@@ -67,10 +67,7 @@ export function watchRequest(parts: RequestParts, version: string, timeoutSecond
   }
 }
 
-/**
- * Asks for what happened since a version and ends after a second, in order: its connection serves
- * the next such request.
- */
+/** A one-second watch from a version. It ends normally, so its connection can be reused. */
 export function checkRequest(parts: RequestParts, version: string): ApiRequest {
   return {
     ...common(parts, 'watch'),
@@ -101,7 +98,7 @@ export function nameSelector(name: string): string {
   return `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}`
 }
 
-/** The smallest answer by which a server says whether it has come as far as a version. */
+/** A minimal list that fails if the server has not reached the version. */
 export function reachedRequest(parts: RequestParts, version: string): ApiRequest {
   return {
     ...countRequest(parts),
@@ -113,7 +110,7 @@ export function reachedRequest(parts: RequestParts, version: string): ApiRequest
   }
 }
 
-/** A watch that begins with everything there is (KEP-3157, "watch list"). */
+/** A streaming list: a watch that starts with all existing objects (KEP-3157). */
 export function streamRequest(parts: RequestParts, timeoutSeconds: number): ApiRequest {
   return {
     ...common(parts, 'watch'),
@@ -136,7 +133,7 @@ function common(parts: RequestParts, verb: 'list' | 'watch') {
     accept: acceptOf(parts.form, verb),
     signal: parts.signal,
     purpose: `${verb} ${targetWords(parts.target, parts.isNamespaced)}`,
-    // The stream says that the server wants to be left alone, and waits in view of everybody.
+    // The reflector handles 429 itself, so that the user sees the wait.
     whenThrottled: 'fail',
   } as const
 }

@@ -3,56 +3,53 @@ import type { ReadonlyObservable, Unsubscribe } from '#shared/async/index.ts'
 import type { SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
 import type { KubeObject, Resource } from '#shared/kube/index.ts'
 
-/** What is watched. Equal targets of one context share one stream. */
+/** Equal targets in one context share a watch. */
 export interface WatchTarget {
   readonly resource: Resource
-  /** Empty: all namespaces, or a cluster-scoped kind. */
+  /** Empty for all namespaces or a cluster-scoped kind. */
   readonly namespace: string
   readonly labelSelector: string
   readonly fieldSelector: string
 }
 
-/**
- * Full objects of a small kind, or their metadata alone, kept current. The rows of large kinds
- * go by the tables instead.
- */
+/** A watch on full objects or their metadata. Use table rows for large collections. */
 export interface ObjectWatch {
   readonly phase: ReadonlyObservable<SourcePhase>
-  /** Present objects by `namespace/name` (`/name` for cluster-scoped kinds). */
+  /** Keyed by `namespace/name`, or `/name` for cluster-scoped kinds. */
   readonly objects: ReadonlyMap<string, KubeObject>
-  /** What changed of `objects`; absent where that is not told, so that all may have. */
+  /** If undefined, assume that any object may have changed. */
   readonly changes?: Changes
-  /** True from the end of the first complete list on, also while stale. */
+  /** True once the first list has completed, even while stale. */
   readonly isSynced: boolean
-  /** Called after changes of objects or phase, at most once in 30 ms. */
+  /** Called when the objects or the phase change, at most every 30 ms. */
   subscribe(listener: () => void): Unsubscribe
-  /** Gives up this share; the stream ends with the last one. */
+  /** The watch stops when its last handle is released. */
   release(): void
 }
 
-/** Which objects changed, so that nobody has to look at all of them. */
+/** Lets consumers process only the objects that changed. */
 export interface Changes {
-  /** Grows with every change. */
+  /** Incremented on every change. */
   readonly version: number
-  /** Keys of objects that came, changed or went since a version; null: any of them may have. */
+  /** Keys added, modified or deleted since a version. Null if any object may have changed. */
   since(version: number): ReadonlySet<string> | null
 }
 
 export interface Watches {
-  /** @param form `objects`: whole; `metadata`: PartialObjectMetadata, for trees. */
+  /** @param format `objects` for full objects, or `metadata` for PartialObjectMetadata */
   objects(api: ApiClient, target: WatchTarget, form: 'objects' | 'metadata'): ObjectWatch
-  /** The store of a kind that the caller defines, fed by a stream shared with equal targets. */
+  /** Returns a custom store, backed by a watch that equal targets share. */
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreKind<S>): SharedWatch<S>
-  /** Streams open now, for figures and for tests that count what is left. */
+  /** Number of open watches, for diagnostics and leak tests. */
   readonly openCount: number
-  /** How the collections of a context are kept current; absent when all of them use streaming lists. */
+  /** The fallback that a context's watches use, or undefined if all use streaming lists. */
   fallbackOf(context: string): WatchFallback | undefined
 }
 
-/** How objects are asked for: rows of the server's own Table, whole objects, or metadata alone. */
+/** The response format: Table rows, full objects or metadata only. */
 export type Form = 'table' | 'objects' | 'metadata'
 
-/** A column as a Table defines it. */
+/** A Table column definition. */
 export interface ReceivedColumn {
   readonly name: string
   readonly type: string
@@ -60,7 +57,7 @@ export interface ReceivedColumn {
   readonly priority: number
 }
 
-/** One object as it came from the server. */
+/** An object or Table row received from the server. */
 export interface Received {
   readonly namespace: string
   readonly name: string
@@ -69,26 +66,26 @@ export interface Received {
   /** Milliseconds since the epoch; 0 when unknown. */
   readonly created: number
   readonly deleting: boolean
-  /** Cells in the order of the columns; empty unless the form is `table`. */
+  /** In column order. Empty unless the format is `table`. */
   readonly cells: readonly unknown[]
-  /** The phase of a finished Pod, from its Table row. The cells can say `Completed` in any phase. */
+  /** The phase of a finished Pod, from its Table row. The cells can show `Completed` in any phase. */
   readonly finalPhase?: string
-  /** Null in the form `table`, unless `keepsRowObjects` is set. */
+  /** Null for the `table` format, unless `keepsRowObjects` is set. */
   readonly object: KubeObject | null
 }
 
-/** Where a stream puts what it receives. Calls come in the order of the server's events. */
+/** Receives list and watch results in server order. */
 export interface WatchStore {
-  /** Called before the first `put` and whenever the columns change. Form `table` only. */
+  /** Called before the first `put` and whenever the columns change. Only for the `table` format. */
   setColumns(columns: readonly ReceivedColumn[]): void
-  /** A list starts: what is not put until `commit` is not there any more. Rows stay till then. */
+  /** Starts a list. On `commit`, objects that were not `put` again are removed. */
   begin(): void
-  /** Objects of a list, and those that a watch reports as added or modified. */
+  /** Adds or updates an object. */
   put(item: Received): void
   remove(namespace: string, name: string): void
   /** The list is complete. */
   commit(): void
-  /** The kind is gone, and everything of it. */
+  /** Called when the kind is no longer served. */
   clear(): void
 }
 
@@ -101,7 +98,7 @@ export interface DecodeOptions {
   readonly allowsBareRows?: boolean
 }
 
-/** A kind of store. Its identity is part of the key by which streams are shared. */
+/** A store factory. Watches are shared only between users of the same factory instance. */
 export interface StoreKind<S extends WatchStore> extends DecodeOptions {
   readonly form: Form
   /** No view shows the objects, so they are checked and polled less often. */
@@ -114,8 +111,8 @@ export interface StoreKind<S extends WatchStore> extends DecodeOptions {
 export interface SharedWatch<S extends WatchStore> {
   readonly store: S
   readonly phase: ReadonlyObservable<SourcePhase>
-  /** True from the end of the first complete list on, also while stale. */
+  /** True once the first list has completed, even while stale. */
   readonly isSynced: boolean
-  /** Gives up this share; the stream ends with the last one. Safe to call twice. */
+  /** The watch stops when its last handle is released. Idempotent. */
   release(): void
 }

@@ -410,7 +410,7 @@ describe('named outcomes', () => {
   })
 
   test('wake goes on at once although a retry was put off', async () => {
-    // What is put off while this holds never comes: only the wake can go on.
+    // Timers scheduled while this is set never fire, so only a wake can resume the watch.
     let isHeld = false
     const clock: Clock = {
       ...systemClock,

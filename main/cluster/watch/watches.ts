@@ -16,10 +16,9 @@ interface Entry {
   shares: number
 }
 
-/** The watches of a process; see the folder's index for what they hold to. */
 export function createWatches(options: {
   readonly clock: Clock
-  /** Numbers in [0, 1). */
+  /** Returns numbers in [0, 1). */
   readonly random: () => number
   readonly log: WatchLog
 }): Watches {
@@ -43,7 +42,7 @@ type ProcessEnvironment = Omit<WatchEnvironment, 'pulse' | 'delivery'>
 class Registry {
   readonly #environment: ProcessEnvironment
   readonly #environments = new WeakMap<ApiClient, WatchEnvironment>()
-  /** By client, not by context: a context that was closed and opened again has another one. */
+  /** Keyed by client, because a reopened context has a new client. */
   readonly #byClient = new Map<ApiClient, Map<StoreKind<WatchStore>, Map<string, Entry>>>()
 
   constructor(environment: ProcessEnvironment) {

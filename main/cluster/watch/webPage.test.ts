@@ -10,8 +10,8 @@ import { contextTo, json, openTo, stateWhen, TestServer } from '#test/support/se
 import { PlainApi, pods } from '#test/support/watch/index.ts'
 import { createWatches, type ObjectWatch } from './index.ts'
 
-// A captive portal answers everything with 200 and its login page: session and watch together
-// must neither take that for the server nor drive each other to ask ever faster.
+// A captive portal responds to every request with 200 and a login page. The session and the watch must detect
+// it and must not trigger each other's retries in a loop.
 
 const target = { resource: pods, namespace: '', labelSelector: '', fieldSelector: '' }
 

@@ -9,15 +9,12 @@ const end = Buffer.from(']}}}]}}')
 const endOfOtherArray = Buffer.from('],"')
 
 /**
- * Parses a line of a watch without the managedFields, which are most of its bytes: they are cut
- * out before the text is decoded where the line has the usual order (metadata last, and
- * managedFields last in it; the Go types of the API server have that order).
- *
- * The cut is safe. Within a JSON string every `"` is escaped, so the bytes searched for can only
- * be a real key followed by a real array. If fields followed that array, it would end in `],"`;
- * where nesting differs, the text that is left does not parse or has no name. All those are read
- * in full.
- * @throws SyntaxError when the line is no JSON
+ * Parses a watch line, skipping managedFields, which make up most of its bytes. The fast path requires the
+ * API server's usual field order: metadata last, and managedFields last within it.
+ * This is safe because quotes inside JSON strings are escaped, so the search only matches a real key. If
+ * other fields follow the array (`],"`), or the remainder does not parse or has no name, the full line is
+ * parsed instead.
+ * @throws SyntaxError if the line is not valid JSON
  */
 export function withoutManagedFields(line: Buffer): unknown {
   const from = line.indexOf(key)

@@ -2,30 +2,30 @@ import { isPortNumber, portBehind, portOfPod, portOfService } from '#shared/kind
 import { at, isPodReady, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { Target } from './target.ts'
 
-/** A pod that connections may go to. */
+/** A Pod that a port forward could connect to. */
 export interface Candidate {
   readonly namespace: string
   readonly name: string
-  /** Another pod of the same name has another one; the name where slices do not tell it. */
+  /** Falls back to `namespace/name` if the EndpointSlice has no UID. */
   readonly uid: string
-  /** New connections may go to it. */
+  /** Whether the Pod can accept new connections. */
   readonly isReady: boolean
-  /** Its containers have ended, and with them every connection. */
+  /** Whether the Pod has succeeded or failed. */
   readonly isOver: boolean
   /** Milliseconds since the epoch. */
   readonly created: number
-  /** The port of this pod for what was asked for; null when it has none of that name. */
+  /** Resolves a port name or number to this Pod's port, or null if there is none. */
   portOf(asked: string): number | null
 }
 
 export interface PodRules {
-  /** The Service whose ports are asked for; null: the pod's own. */
+  /** The Service that requested ports refer to. Null means they are Pod ports. */
   readonly service: KubeObject | null
-  /** A pod counts once it runs, whether it says that it is ready or not. */
+  /** Accept running Pods even if they are not ready. */
   readonly takesUnready: boolean
 }
 
-/** A pod that was asked for by name is taken as it is; a Service may say the same of its pods. */
+/** Readiness is ignored for a Pod targeted by name, and with `publishNotReadyAddresses`. */
 export function takesUnready({ pods, service }: Target): boolean {
   return pods.type === 'pod' || at(service, 'spec', 'publishNotReadyAddresses') === true
 }
@@ -49,7 +49,7 @@ export function candidateOfPod(pod: KubeObject, { service, takesUnready }: PodRu
   }
 }
 
-/** Pods that the EndpointSlices of a Service without selector name; other addresses cannot be reached. */
+/** For a Service without a selector. Endpoints that are not Pods cannot be forwarded to. */
 export function candidatesOfSlices(slices: Iterable<KubeObject>, service: KubeObject): readonly Candidate[] {
   return [...slices].flatMap(slice =>
     listAt(slice, 'endpoints').flatMap(endpoint => {
@@ -62,7 +62,7 @@ export function candidatesOfSlices(slices: Iterable<KubeObject>, service: KubeOb
           namespace,
           name,
           uid: textAt(target, 'uid') || `${namespace}/${name}`,
-          // Absent counts as ready. Source: the API's words for `conditions.ready`.
+          // The API treats a missing `conditions.ready` as true.
           isReady: at(endpoint, 'conditions', 'ready') !== false,
           isOver: false,
           created: Date.parse(slice.metadata.creationTimestamp ?? '') || 0,
@@ -82,9 +82,9 @@ function portOfSlice(slice: KubeObject, service: KubeObject, asked: string): num
 }
 
 /**
- * The pod that new connections go to: the one they go to already for as long as it is ready, else the
- * newest, since a rollout ends the older ones first.
- * @param avoided uids of pods that were just tried in vain
+ * Keeps the current Pod while it is ready. Otherwise picks the newest, because rollouts terminate older Pods
+ * first.
+ * @param excluded UIDs of Pods that just failed to connect
  */
 export function chosen(
   candidates: readonly Candidate[],

@@ -8,17 +8,16 @@ import type { Target } from './target.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
-/** Pods that are looked at for what may be chosen; a person reads no more. */
+/** Enough for a list that the user picks from. */
 const lookedAt = 200
 
-/** The pods of a target at this moment. */
 export interface PodsOnce {
   readonly candidates: readonly Candidate[]
-  /** Specification of the pod that would be taken first, or of any; null where none is known. */
+  /** Spec of the preferred Pod, or else of the first. Null if unknown. */
   readonly podSpec: unknown
 }
 
-/** Reads the pods of a target once. Who may not list them knows none. */
+/** Lists the target's Pods without watching them. */
 export async function readPods(api: ApiClient, target: Target, signal?: AbortSignal): Promise<PodsOnce> {
   const { pods: source, object, service, ref } = target
   const asked = { namespace: ref.namespace, limit: lookedAt, ...(signal === undefined ? {} : { signal }) }
@@ -38,7 +37,7 @@ function podsOnce(objects: readonly KubeObject[], target: Target): PodsOnce {
   return { candidates, podSpec: taken?.spec ?? null }
 }
 
-/** What of a target may be forwarded to, each port with a local one that is free now. */
+/** Returns the target's ports and Pods, and suggests a free local port for each TCP port. */
 export async function choicesOf(target: Target, { candidates, podSpec }: PodsOnce): Promise<ForwardChoices> {
   const first = chosen(candidates, '')
   const taken = new Set<number>()

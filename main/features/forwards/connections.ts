@@ -8,14 +8,17 @@ import { join } from './join.ts'
 
 export interface ConnectionsOptions {
   readonly clock: Clock
-  /** Resolves with the pod for a new connection, waiting for one where it must. @throws AppError */
+  /**
+   * Resolves with the Pod for a new connection, waiting if none is ready.
+   * @throws AppError
+   */
   readonly podFor: (avoided: ReadonlySet<string>, signal: AbortSignal) => Promise<Candidate>
   readonly open: (pod: Candidate, port: number, signal: AbortSignal) => Promise<Duplex>
   readonly changed: () => void
   readonly onBug: (error: unknown) => void
 }
 
-/** Other pods that are tried where one does not answer: it may have gone a moment ago. */
+/** A failed Pod may have just been deleted, so try others before giving up. */
 const mostPods = 3
 const mayBeGone: ReadonlySet<AppErrorBody['kind']> = new Set(['gone', 'serverFault', 'unreachable'])
 
@@ -26,7 +29,7 @@ interface Open {
   remote: Duplex | null
 }
 
-/** The connections of one forward, with what they have carried. */
+/** Tracks a port forward's connections and traffic. */
 export class Connections {
   readonly #options: ConnectionsOptions
   readonly #open = new Set<Open>()
@@ -48,13 +51,13 @@ export class Connections {
     }
   }
 
-  /** Takes a paused connection of this machine to a port of a pod. */
+  /** Forwards a paused local socket to a Pod's port. */
   async take(local: Socket, asked: string): Promise<void> {
     const open: Open = { local, opening: new AbortController(), pod: '', remote: null }
     this.#open.add(open)
     this.#total += 1
     this.#options.changed()
-    // Until it is joined nobody else listens for its end.
+    // Cancel the connection attempt if the client disconnects first.
     local.on('error', () => open.opening.abort())
     local.on('close', () => open.opening.abort())
     try {
@@ -70,7 +73,7 @@ export class Connections {
     }
   }
 
-  /** One that the system did not hand over: it has no socket to end. */
+  /** Records a connection that the OS failed to accept. */
   refused(error: Error): void {
     this.#total += 1
     this.#fail({
@@ -82,12 +85,12 @@ export class Connections {
     this.#options.changed()
   }
 
-  /** Ends the connections to a pod that is no more. */
+  /** Closes the connections to a terminated Pod. */
   endPod(uid: string, reason: AppErrorBody): void {
     for (const { pod, remote } of this.#open) if (pod === uid) remote?.destroy(new AppError(reason))
   }
 
-  /** Pods that connections are open to, by uid. */
+  /** UIDs of the Pods with open connections. */
   get pods(): ReadonlySet<string> {
     return new Set([...this.#open].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
   }

@@ -19,21 +19,21 @@ export interface ForwardSetup {
   readonly api: ApiClient
   readonly target: Target
   readonly address: string
-  /** `local` 0: any free one. `remote` holds until a pod tells another. */
+  /** A `local` of 0 picks any free port. `remote` is a fallback until a Pod is selected. */
   readonly ports: readonly ForwardedPort[]
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly changed: () => void
   readonly onBug: (error: unknown) => void
-  /** Which forward of ours holds a port of this machine, in words; null for none. */
+  /** Describes the port forward that uses a local port, or returns null. */
   readonly ownHolder: (port: number) => string | null
 }
 
-/** A connection waits for a pod so many milliseconds, and so many for another one where one failed. */
+/** How long a connection waits for a ready Pod, initially and after a failed attempt. */
 const waitForPod = 30_000
 const waitForOther = 3000
 
-/** A forward that listens: local ports, the pods behind them, and the connections between. */
+/** An active port forward, with its listeners, target Pods and connections. */
 export class RunningForward {
   readonly id: string
   readonly #setup: ForwardSetup
@@ -41,11 +41,11 @@ export class RunningForward {
   readonly #connections: Connections
   readonly #unsubscribe: Unsubscribe
   readonly #startedAt: number
-  /** Those who wait for a pod; each looks again when the pods changed. */
+  /** Callbacks of connections that are waiting for a Pod. */
   readonly #waiting = new Set<() => void>()
   #listeners: readonly Listener[] = []
   #pod: Candidate | null = null
-  /** The pod that was chosen last, also while there is none. */
+  /** UID of the last selected Pod, kept even while no Pod is ready. */
   #lastPod = ''
   #moves = -1
   #isClosed = false
@@ -66,7 +66,10 @@ export class RunningForward {
     this.#unsubscribe = this.#pods.subscribe(() => this.#look())
   }
 
-  /** Opens all local ports, or none. @throws AppError */
+  /**
+   * Listens on all local ports, and closes them all if any fails.
+   * @throws AppError
+   */
   async listen(): Promise<void> {
     const { address, ports, ownHolder } = this.#setup
     const opened: Listener[] = []
@@ -116,7 +119,6 @@ export class RunningForward {
     return this.#setup.api.session.isProtected
   }
 
-  /** Whether it listens on a port of this machine. */
   holds(port: number): boolean {
     return this.#listeners.some(listener => listener.port === port)
   }
@@ -142,7 +144,7 @@ export class RunningForward {
     }))
   }
 
-  /** Takes over what became of the pods. */
+  /** Reselects the Pod and closes connections to terminated Pods. */
   #look(): void {
     const { candidates } = this.#pods
     const before = this.#pod

@@ -1,12 +1,12 @@
 import { readdir, readFile, readlink } from 'node:fs/promises'
 import { basename } from 'node:path'
 
-/** State of a socket that listens. Source: Linux, include/net/tcp_states.h. */
+/** TCP_LISTEN in Linux's include/net/tcp_states.h. */
 const listening = '0A'
 
 /**
- * The program that listens on a port of this machine, e.g. `nginx (process 812)`; null where the system
- * does not tell: only Linux has it in files, and those of others may not be read.
+ * Describes the process listening on a local port, e.g. `nginx (process 812)`. Returns null outside Linux, or
+ * if the process belongs to another user.
  */
 export async function holderOf(port: number): Promise<string | null> {
   if (process.platform !== 'linux') return null
@@ -21,13 +21,13 @@ export async function holderOf(port: number): Promise<string | null> {
   return null
 }
 
-/** A thread may have given itself another name than the program has: then the file that runs tells. */
+/** Prefers the executable's name, because a thread can change `comm`. */
 async function nameOf(id: string): Promise<string> {
   const link = await readlink(`/proc/${id}/exe`).catch(() => '')
   return basename(link) || (await readFile(`/proc/${id}/comm`, 'utf8').catch(() => '')).trim()
 }
 
-/** Links that stand for the listening sockets of a port, as `/proc/<id>/fd` has them. */
+/** Returns the sockets listening on a port, as the link targets used in `/proc/<pid>/fd`. */
 async function listeners(port: number): Promise<ReadonlySet<string>> {
   const tables = await Promise.all(
     ['/proc/net/tcp', '/proc/net/tcp6'].map(file => readFile(file, 'utf8').catch(() => '')),
@@ -35,7 +35,7 @@ async function listeners(port: number): Promise<ReadonlySet<string>> {
   return new Set(tables.flatMap(table => listenersIn(table, port)))
 }
 
-/** The same in one table of the kernel. Source of the columns: Linux, Documentation/networking/proc_net_tcp.rst. */
+/** Column format: Linux, Documentation/networking/proc_net_tcp.rst. */
 export function listenersIn(table: string, port: number): readonly string[] {
   const wanted = port.toString(16).toUpperCase().padStart(4, '0')
   return table.split('\n').flatMap(line => {

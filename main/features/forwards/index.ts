@@ -1,8 +1,8 @@
 /**
- * Ports of pods, Services and workloads on this machine: each forward listens on loopback, takes every
- * connection to a ready pod over a connection of its own, and goes on with another pod when that one
- * ends. Forwards outlive the page that started them, end with their context, and are remembered in the
- * settings; a remembered one contacts nobody before it is started.
+ * Port forwarding to Pods, Services and workloads. A forward listens on a local port, opens a tunnel to a
+ * ready Pod for each connection, and switches Pods when one terminates. Forwards outlive the page that
+ * started them and stop when their context closes. They are saved in the settings but never restarted
+ * automatically.
  */
 import type { Duplex } from 'node:stream'
 import { openPort, type PortPlace } from '#main/cluster/channels/portforward.ts'
@@ -16,9 +16,12 @@ import { readTarget } from './target.ts'
 
 export interface Forwards {
   readonly handlers: HandlersOf<'forwards'>
-  /** One TCP connection to a port of a pod, refused where forwards are. @throws AppError */
+  /**
+   * Opens a single TCP connection to a Pod.
+   * @throws AppError if the context does not allow port forwarding
+   */
   openPort(session: ClusterSession, place: PortPlace, signal: AbortSignal): Promise<Duplex>
-  /** Whether an open forward listens on a port of this machine. */
+  /** Whether a running forward listens on the local port. */
   isForwarded(port: number): boolean
   close(): void
 }

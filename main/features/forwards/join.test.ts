@@ -15,7 +15,6 @@ afterEach(() => {
 })
 afterAll(() => server.close())
 
-/** Both ends of a connection. */
 async function pair(): Promise<readonly [Socket, Socket]> {
   const accepted = new Promise<Socket>(resolve => server.once('connection', resolve))
   const { port } = server.address() as { port: number }
@@ -28,7 +27,7 @@ async function pair(): Promise<readonly [Socket, Socket]> {
   return [near, far]
 }
 
-/** A client and a pod, joined. Timers go a hundred times as fast. */
+/** Connects a client to a fake Pod. Timers run 100 times faster. */
 async function joined() {
   const clock = new TestClock(100)
   const [client, local] = await pair()
@@ -122,7 +121,7 @@ it('a client that does not read holds up the pod, and nothing piles up between',
 
 const stillLooks = 20
 
-/** Whether a full socket stays full while nothing arrives at the other side either; false once it drained. */
+/** Returns true if the socket stays full and no data arrives, or false once it drains. */
 async function isHeldUp(socket: Socket, arrived: () => number): Promise<boolean> {
   let before = -1
   for (let still = 0; still < stillLooks; ) {

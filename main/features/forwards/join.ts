@@ -4,9 +4,8 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 
 /**
- * A client that has ended its side may still read. That it has ended cannot be told to the pod, which may
- * wait for it and never end: after so many milliseconds without a byte both sides are closed, sooner where
- * the pod had spoken last and no answer is due.
+ * The protocol cannot forward a client's half-close, so the Pod might wait forever. After a half-close, both
+ * sides close on an idle timeout, which is shorter if the Pod has already responded.
  */
 const silenceOfAnswer = 10_000
 const silenceOfAnswered = 1000
@@ -17,9 +16,8 @@ export interface Counters {
 }
 
 /**
- * Carries bytes both ways, each as fast as the slower end takes them, until the connection is over and
- * both streams are closed.
- * @returns why it did not end orderly; null where it did, or the client wanted it so
+ * Pipes data in both directions, with backpressure, until both streams close.
+ * @returns the error, or null after a normal or client-initiated close
  */
 export function join(
   local: Socket,
@@ -55,7 +53,7 @@ export function join(
   remote.on('end', () => local.destroySoon())
   remote.on('error', error => {
     failure = errorBody(error)
-    // A reset tells the client that what came is not all.
+    // A TCP reset signals to the client that the response is incomplete.
     local.resetAndDestroy()
   })
   remote.on('close', () => {

@@ -2,7 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net'
 import { AppError } from '#shared/errors/index.ts'
 import { holderOf } from './holder.ts'
 
-/** Connections of one port at once; a browser opens a few, a load test hundreds. */
+/** Per port. High enough for a load test. */
 const mostConnections = 2000
 
 export interface Listener {
@@ -12,17 +12,17 @@ export interface Listener {
 
 export interface Listening {
   readonly address: string
-  /** 0: any free one. */
+  /** 0 picks any free port. */
   readonly port: number
-  /** Called with a paused connection. Its two directions end apart. */
+  /** Receives a paused socket that allows half-open connections. */
   readonly onConnection: (socket: Socket) => void
-  /** Called where the system hands a connection over no more, as with too many open files. */
+  /** Called if the OS fails to accept a connection, e.g. with too many open files. */
   readonly onRefused: (error: Error) => void
-  /** Which forward of ours holds a port of an address, in words; null for none. */
+  /** Describes the port forward that uses a local port, or returns null. */
   readonly ownHolder: (port: number) => string | null
 }
 
-/** @throws AppError `conflict` when the port is taken, with who holds it where that can be told */
+/** @throws AppError `conflict` if the port is in use, naming its owner if known */
 export async function listen({
   address,
   port,
@@ -42,7 +42,7 @@ export async function listen({
   }
 }
 
-/** The port itself where it is free on loopback, else one near it, else any; never one of `taken`. */
+/** Tries `preferred`, then `preferred + 8000` for privileged ports, then any free loopback port. */
 export async function freePort(wanted: number, taken: ReadonlySet<number>): Promise<number> {
   for (const port of [wanted, wanted < 1024 ? wanted + 8000 : 0, 0]) {
     if (port > 65_535 || taken.has(port)) continue
@@ -51,7 +51,7 @@ export async function freePort(wanted: number, taken: ReadonlySet<number>): Prom
       const found = await bind(server, '127.0.0.1', port)
       if (!taken.has(found)) return found
     } catch {
-      // Taken, or not for this user: the next one may be free.
+      // In use or not permitted. Try the next port.
     } finally {
       server.close()
     }

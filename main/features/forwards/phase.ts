@@ -6,7 +6,7 @@ import type { Following } from './targetPods.ts'
 
 type Phase = Pick<Forward, 'phase' | 'reason'>
 
-/** How a forward that listens stands, from its pods and from what is known of them. */
+/** Derives a running forward's phase from its Pods and the state of their watch. */
 export function phaseOf(
   following: Following,
   pod: Candidate | null,
@@ -25,12 +25,10 @@ export function phaseOf(
   }
 }
 
-/** Why there is no pod, and what happens to connections meanwhile. */
 function waitingFor(target: Target, candidates: readonly Candidate[]): AppErrorBody {
   return { kind: 'gone', message: `${whyNone(target, candidates)} New connections wait for a ready Pod.` }
 }
 
-/** Why a connection was given up that waited for a pod. */
 export function stillNone(target: Target, candidates: readonly Candidate[], waited: string): AppErrorBody {
   return {
     kind: 'gone',
@@ -39,7 +37,6 @@ export function stillNone(target: Target, candidates: readonly Candidate[], wait
   }
 }
 
-/** Why connections to a pod were ended. */
 export function podOver(target: Target): AppErrorBody {
   return {
     kind: 'gone',

@@ -5,10 +5,9 @@ import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { schemeOf } from './scheme.ts'
 import { type Target, targetName } from './target.ts'
 
-/** A port that may be asked for. */
 export interface OfferedPort {
   readonly asked: string
-  /** 0 while no pod tells. */
+  /** 0 if it cannot be resolved without a Pod. */
   readonly remote: number
   readonly name: string
   readonly protocol: string
@@ -17,8 +16,8 @@ export interface OfferedPort {
 }
 
 /**
- * The ports that a target declares: a Service's own, or those of the containers.
- * @param podSpec of one of its pods; null while none is known
+ * Returns the ports of a Service, or else the container ports.
+ * @param podSpec the spec of one of the target's Pods, or null if unknown
  */
 export function offeredPorts({ service, object }: Target, podSpec: unknown): readonly OfferedPort[] {
   if (service === null) {
@@ -50,10 +49,7 @@ export function offeredPorts({ service, object }: Target, podSpec: unknown): rea
   })
 }
 
-/**
- * What a port that was asked for speaks.
- * @throws AppError where it cannot be forwarded to: a port that a Service does not have, or one of UDP
- */
+/** @throws AppError if the target has no such port, or it is not a TCP port */
 export function checkedPort(target: Target, asked: string, podSpec: unknown): OfferedPort {
   const offered = offeredPorts(target, podSpec)
   const isAsked = (port: OfferedPort): boolean =>

@@ -2,7 +2,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Refuses forwards where there is no cluster behind a context, or one that is protected. @throws AppError */
+/** @throws AppError if the context is a snapshot, the sample cluster or read-only */
 export function refuseForwards(entry: ContextEntry | null, context: ContextId): void {
   if (entry === null) return
   const why = whyNot(entry)

@@ -1,4 +1,3 @@
-/** What the list of forwards says and what stopping ends, whatever the settings and the server do meanwhile. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -36,9 +35,9 @@ let server: TestServer
 let settings: SettingsStore
 let session: OpenedSession
 let registry: ForwardRegistry
-/** What the server leaves unanswered: at first the watch of the pods. */
+/** Selects the requests that never get a response. Defaults to watches. */
 let held: (url: string) => boolean
-/** Held until somebody opens the context. */
+/** Opening the context blocks until this resolves. */
 let opening: Promise<void>
 const bugs: unknown[] = []
 
@@ -94,7 +93,6 @@ const listed = (): readonly Forward[] => registry.list.get().forwards
 const phases = (): readonly string[] => listed().map(({ phase }) => phase)
 const portOf = ({ ports }: Forward): number => ports[0]?.local ?? 0
 
-/** Whether a port of this machine can be had, so that nobody listens on it. */
 async function isFree(port: number): Promise<boolean> {
   const probe = createServer()
   const found = await new Promise<boolean>(resolve => {
@@ -105,7 +103,6 @@ async function isFree(port: number): Promise<boolean> {
   return found
 }
 
-/** A forward that is remembered and stands still. */
 async function remembered(): Promise<Forward> {
   const started = await registry.start(session.context, wanted)
   registry.stop(started.id)

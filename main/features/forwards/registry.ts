@@ -22,12 +22,11 @@ import { readTarget, targetName } from './target.ts'
 
 export interface ForwardsOptions {
   readonly contexts: OpenContexts & {
-    /** Opens a context that is not open. */
+    /** Opens the context if needed. */
     open(context: ContextId): Promise<ApiClient>
   }
   readonly watches: Pick<Watches, 'objects'>
   readonly settings: SettingsStore
-  /** The entry of a context; null for none. */
   readonly entryOf: (context: ContextId) => ContextEntry | null
   readonly clock: Clock
   readonly onBug: (error: unknown) => void
@@ -39,18 +38,18 @@ export interface WantedForward {
   readonly ports: readonly { readonly asked: string; readonly local: number }[]
 }
 
-/** Bytes are told this often, in milliseconds. */
+/** Throttles updates of the traffic counters. */
 const tellEvery = 100
 
-/** All forwards: those that run, and those that the settings remember. */
+/** Manages running and saved port forwards. */
 export class ForwardRegistry {
   readonly list: ReadonlyObservable<ForwardList>
   readonly #list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions
   readonly #running = new Map<string, { readonly forward: RunningForward; readonly unfollow: Unsubscribe }>()
-  /** Those that are prepared; aborted where somebody stops them meanwhile. */
+  /** Lets `stop` abort a forward that is still starting. */
   readonly #starting = new Map<string, AbortController>()
-  /** What forwards of this run last were that do not run now. */
+  /** Last known state of forwards that are not running. */
   readonly #last = new Map<string, Forward>()
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
@@ -75,7 +74,10 @@ export class ForwardRegistry {
     )
   }
 
-  /** Starts one that is remembered, and opens its context where it is not. @throws AppError */
+  /**
+   * Starts a saved forward, opening its context if needed.
+   * @throws AppError
+   */
   async restart(id: string): Promise<void> {
     if (this.#running.has(id) || this.#starting.has(id)) return
     const remembered = this.#remembered(id)
@@ -127,7 +129,7 @@ export class ForwardRegistry {
     this.#tell()
   }
 
-  /** Whether an open forward listens on a port of this machine. */
+  /** Whether a running forward listens on the local port. */
   isForwarded(port: number): boolean {
     return [...this.#running.values()].some(({ forward }) => forward.holds(port))
   }
@@ -140,14 +142,14 @@ export class ForwardRegistry {
     for (const [id, running] of [...this.#running]) this.#end(id, running)
   }
 
-  /** Does what starts a forward, until somebody stops or forgets it. */
+  /** Runs `work` with a signal that aborts if the forward is stopped or removed. */
   async #prepared<T>(id: string, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const starting = new AbortController()
     this.#starting.set(id, starting)
     try {
       return await work(starting.signal)
     } finally {
-      // Stopped and started again, it belongs to the later start.
+      // After a stop and restart, the entry belongs to the newer attempt.
       if (this.#starting.get(id) === starting) this.#starting.delete(id)
     }
   }
@@ -197,7 +199,7 @@ export class ForwardRegistry {
     return forward.state()
   }
 
-  /** While it was prepared its context may have been closed or protected, or the same one started twice. */
+  /** During startup, the context may have closed or become read-only, or another start may have won. */
   #refuseWhenOver(id: string, api: ApiClient): void {
     const isOver = this.#isClosed || api.session.state.get().phase === 'closed' || this.#running.has(id)
     if (isOver) throw notStarted()
@@ -230,7 +232,7 @@ export class ForwardRegistry {
     settings.change({ forwards: withForward(forwards, rememberedOf(forward), isRunning) })
   }
 
-  /** Of one that was forgotten while it ran, as by clearing the settings, nothing is kept. */
+  /** Skips a forward that was removed while running, e.g. by resetting the settings. */
   #keepLast(forward: Forward): void {
     if (!this.#isRemembered(forward.id)) return
     this.#remember(forward)
@@ -263,7 +265,7 @@ export class ForwardRegistry {
       const running = this.#running.get(one.id)
       return running?.forward.state() ?? this.#last.get(one.id) ?? stoppedForward(one)
     })
-    // What listens is listed, whatever the settings say.
+    // List running forwards even if they are missing from the settings.
     const others = [...this.#running].filter(([id]) => !this.#isRemembered(id))
     this.#list.set({ forwards: [...remembered, ...others.map(([, { forward }]) => forward.state())] })
   }
@@ -286,7 +288,7 @@ function protectedNow(name: string): AppErrorBody {
   }
 }
 
-/** Who may not list pods may still be let through to one. */
+/** A user who cannot list Pods may still be allowed to forward to one. */
 function tolerateDenied(error: unknown): { readonly podSpec: unknown } {
   if (isAppError(error) && error.body.kind === 'denied') return { podSpec: null }
   throw error

@@ -2,10 +2,9 @@ import type { Forward, Settings } from '#shared/ipc/index.ts'
 
 export type RememberedForward = Settings['forwards'][number]
 
-/** No more are kept, but for those that run; the oldest go first. */
+/** Above this limit, the oldest stopped forwards are dropped. */
 const most = 200
 
-/** What of a forward is kept for the next run. */
 export function rememberedOf({ id, context, ref, kind, address, ports }: Forward): RememberedForward {
   const { resource, namespace, name } = ref
   const { group, version } = resource
@@ -19,7 +18,7 @@ export function rememberedOf({ id, context, ref, kind, address, ports }: Forward
   }
 }
 
-/** With one more, or one as it is now. */
+/** Adds or replaces a forward, then enforces the limit. */
 export function withForward(
   list: readonly RememberedForward[],
   forward: RememberedForward,
@@ -35,7 +34,6 @@ export function withForward(
   })
 }
 
-/** A forward that nothing is done for. */
 export function stoppedForward(remembered: RememberedForward): Forward {
   return {
     ...remembered,

@@ -10,28 +10,25 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 
-/** Where the pods of a target are found. */
+/** How to find a target's Pods. */
 export type PodSource =
   | { readonly type: 'pod'; readonly name: string }
-  /** `selector` as the server takes it. */
+  /** `selector` is a label selector string. */
   | { readonly type: 'selector'; readonly selector: string }
-  /** The EndpointSlices of a Service without selector. */
+  /** The EndpointSlices of a Service without a selector. */
   | { readonly type: 'slices'; readonly service: string }
 
-/** What is forwarded to, as the cluster had it when it was asked for. */
+/** The object to forward to, as read when the forward started. */
 export interface Target {
   readonly ref: ObjectRef
   readonly kind: string
   readonly object: KubeObject
   readonly pods: PodSource
-  /** The object where it is a Service, whose ports lead to others of its pods. */
+  /** Set if the target is a Service, whose ports must be mapped to Pod ports. */
   readonly service: KubeObject | null
 }
 
-/**
- * Reads what a forward leads to.
- * @throws AppError also where the object has no pods of its own, in words
- */
+/** @throws AppError if the object cannot be read or does not select Pods */
 export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<Target> {
   const object = await api.get(ref, signal)
   const kind = object.kind ?? ref.resource.resource
@@ -45,7 +42,7 @@ export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortS
   return { ref, kind, object, service: null, pods: { type: 'selector', selector } }
 }
 
-/** What it is called in a sentence, e.g. `Service shop/web`. */
+/** For example, `Service shop/web`. */
 export function targetName({
   kind,
   ref: { namespace, name },
@@ -71,7 +68,7 @@ function podsOfService(api: ApiClient, ref: ObjectRef, service: KubeObject): Pod
     : { type: 'selector', selector: printLabelSelector(selector) }
 }
 
-/** A LabelSelector, or a plain map as ReplicationControllers have it; null without one. */
+/** `spec.selector` is a LabelSelector, or a plain map in ReplicationControllers. */
 function ownSelector(object: KubeObject): string | null {
   const written = at(object, 'spec', 'selector')
   if (!isMapping(written)) return null
@@ -80,7 +77,7 @@ function ownSelector(object: KubeObject): string | null {
   return selector === null || selector.length === 0 ? null : printLabelSelector(selector)
 }
 
-/** What the scale subresource says of a kind that has one; empty without. */
+/** Returns the selector from the scale subresource, or an empty string if there is none. */
 async function scaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<string> {
   const info = api.find(ref.resource)
   if (info !== null && !info.subresources.some(({ name }) => name === 'scale')) return ''

@@ -9,14 +9,13 @@ import type { Target } from './target.ts'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
 
-/** How the watch of the pods stands, as far as it matters here. */
 export type Following =
   | { readonly state: 'reading' }
   | { readonly state: 'current' }
-  /** What is known may be old. */
+  /** The Pod list may be out of date. */
   | { readonly state: 'stale' | 'lost'; readonly reason: AppErrorBody }
 
-/** The pods of a target, kept current until it is closed. */
+/** Watches a target's Pods until closed. */
 export class TargetPods {
   readonly #target: Target
   readonly #watch: ObjectWatch
@@ -62,7 +61,7 @@ export class TargetPods {
     this.#watch.release()
   }
 
-  /** Who may not watch pods still has the one that was asked for, as it was read then. */
+  /** Without permission to watch, a Pod target falls back to the initially fetched object. */
   get #isReadOnce(): boolean {
     return this.#target.pods.type === 'pod' && this.#watch.phase.get().phase === 'denied'
   }

@@ -1,16 +1,16 @@
 import { Buffer } from 'node:buffer'
 import { type LogLevelName, logLevels } from '#shared/ipc/index.ts'
 
-/** Lines of one block at most, and the bytes it has room for. */
+/** Capacity of one block. */
 export const blockLines = 4096
 export const blockBytes = 256 * 1024
-/** What one entry takes beside its bytes. */
+/** Per-entry overhead: end offset, source, prefix length and level code. */
 export const entryBytes = 4 + 4 + 1 + 1
 
-/** Code of entries that are marks. */
+/** The level code reserved for markers. */
 export const markCode = 255
 
-/** 0: no level is told; from 1 on the place in `logLevels`. */
+/** Returns 0 for no level, otherwise the 1-based index in `logLevels`. */
 export function levelCode(level: LogLevelName | null): number {
   return level === null ? 0 : logLevels.indexOf(level) + 1
 }
@@ -20,14 +20,14 @@ export function levelName(code: number): LogLevelName | null {
 }
 
 /**
- * A stretch of lines as they came: bytes one after the other, and for each line where it ends, whose it
- * is, how much of it is the time in front, and its level. Lines are only ever added at the end.
+ * An append-only block of log entries. Lines are stored contiguously, with parallel arrays for each entry's
+ * end offset, source, timestamp length and level.
  */
 export class Block {
-  /** Number of the first entry. */
+  /** Sequence number of the first entry. */
   readonly first: number
   count = 0
-  /** Of these, lines. */
+  /** Number of entries that are lines rather than markers. */
   lines = 0
   readonly levels = new Uint32Array(logLevels.length + 1)
   #bytes: Buffer
@@ -39,16 +39,16 @@ export class Block {
 
   constructor(first: number, room: number) {
     this.first = first
-    // Not from the pool: a slice of it would keep the whole pool alive.
+    // Avoid the Buffer pool, because a slice would keep the whole pool alive.
     this.#bytes = Buffer.allocUnsafeSlow(Math.max(room, blockBytes))
   }
 
-  /** Number behind the last entry. */
+  /** One past the last entry's sequence number. */
   get end(): number {
     return this.first + this.count
   }
 
-  /** Bytes of memory. */
+  /** Memory usage in bytes. */
   get size(): number {
     return this.#bytes.length + blockLines * entryBytes
   }
@@ -69,7 +69,7 @@ export class Block {
     this.#entry(source, 0, markCode)
   }
 
-  /** Gives up the room that is left. */
+  /** Shrinks the buffer to release unused space. */
   seal(): void {
     if (this.#used > this.#bytes.length * 0.9) return
     const bytes = Buffer.allocUnsafeSlow(this.#used)
@@ -85,18 +85,18 @@ export class Block {
     return this.#codes[number - this.first] ?? 0
   }
 
-  /** Bytes of the line behind its time. */
+  /** Returns the line without its timestamp. */
   text(number: number): Buffer {
     const at = number - this.first
     return this.#bytes.subarray(this.#begin(at) + (this.#prefixes[at] ?? 0), this.#ends[at])
   }
 
-  /** The time in front of the line, as it was written; empty where there is none. */
+  /** Returns the line's timestamp prefix, or an empty string. */
   time(number: number): string {
     const at = number - this.first
     const begin = this.#begin(at)
     const length = this.#prefixes[at] ?? 0
-    // The blank behind it belongs to neither.
+    // The prefix includes a trailing space.
     return this.#bytes.toString('latin1', begin, begin + length).trimEnd()
   }
 

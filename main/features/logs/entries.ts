@@ -5,34 +5,34 @@ import { type Block, levelName, markCode } from './block.ts'
 import { type LineStore, longestLine } from './lineStore.ts'
 import { searchedBytes, searchedText, shownLine } from './text.ts'
 
-/** UTF-16 units of one line that are shown; `logs.line` has the rest. */
+/** Display limit per line, in UTF-16 code units. `logs.line` returns the full line. */
 const shownUnits = 4000
-/** Units of one frame; the lines behind are shown shorter. */
+/** Once a frame exceeds this length, further lines are truncated to `shortLineLength`. */
 const frameUnits = 300_000
 const shortUnits = 400
-/** Bytes of long lines that one frame looks at, beyond what is shown; the others are for the next one. */
+/** Bytes of long lines to parse per frame. The rest is deferred to the next frame. */
 const frameBytes = 512 * 1024
 
 export interface EntryOptions {
   readonly isContext: boolean
-  /** Whether a search meets an entry, of which so much is shown; null without a search. */
+  /** Whether an entry matches the search. Null if there is no search. */
   readonly meets: ((number: number, shown: string) => boolean) | null
 }
 
-/** What a line is shown as, which stays as it is for as long as the line is held. */
+/** Cached rendering of a line. */
 interface MadeLine {
   readonly shown: PlainLine
-  /** Units that `shown` was cut to, if it was longer. */
+  /** The limit that `visible` was truncated to. */
   readonly units: number
-  /** Units of the whole line; null where that was not looked at yet, as it takes long. */
+  /** Length of the full line. Null until computed, which is expensive. */
   length: number | null
-  /** Undefined where the line was not looked through for them yet. */
+  /** Undefined until parsed. */
   fields: PodLogLine['fields'] | undefined
 }
 
 /**
- * Makes what is shown of entries; one for each session. Lines of the last frame are remembered, and what
- * takes long of new ones is spread over frames.
+ * Renders one session's log entries. Caches the previous frame's lines and spreads expensive parsing across
+ * frames.
  */
 export class EntryMaker {
   readonly #store: LineStore
@@ -46,7 +46,6 @@ export class EntryMaker {
     this.#store = store
   }
 
-  /** Before the entries of one frame. */
   begin(): void {
     this.#before = this.#made
     this.#made = new Map()
@@ -55,7 +54,7 @@ export class EntryMaker {
     this.#isWhole = true
   }
 
-  /** False where the next frame will have more of the same entries. */
+  /** False if some work was deferred to the next frame. */
   get isWhole(): boolean {
     return this.#isWhole
   }
@@ -108,7 +107,7 @@ export class EntryMaker {
     return line.fields
   }
 
-  /** Its bytes, which are no fewer, for as long as it is not known. */
+  /** Uses the byte count as an upper bound until the length is computed. */
   #length(line: MadeLine, bytes: Buffer): number {
     if (line.length !== null) return line.length
     if (!this.#mayLookAt(bytes.length)) return bytes.length
@@ -116,7 +115,7 @@ export class EntryMaker {
     return line.length
   }
 
-  /** What is little is looked at at once; of more a frame takes its share, at least one line. */
+  /** Short lines are always parsed. Long ones use the frame's budget, which allows at least one. */
   #mayLookAt(bytes: number): boolean {
     if (bytes <= bytesOf(shortUnits)) return true
     if (this.#bytesLeft <= 0) {
@@ -140,12 +139,12 @@ function madeLine(bytes: Buffer, units: number): MadeLine {
   }
 }
 
-/** Bytes that are looked at for so many units: characters may have three, and terminal codes take more. */
+/** Allows for multi-byte characters and escape sequences. */
 function bytesOf(units: number): number {
   return 4 * units + 4096
 }
 
-/** A pair of surrogates stays together. */
+/** Avoids splitting a surrogate pair. */
 function cutAt(text: string, units: number): string {
   if (text.length <= units) return text
   const last = text.charCodeAt(units - 1)

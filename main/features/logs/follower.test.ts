@@ -1,4 +1,3 @@
-/** What a follower makes of a node's log over lost connections, rotation, restarts and refusals. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -13,11 +12,11 @@ import { contextTo, json, openTo, TestServer } from '#test/support/session/index
 import { Follower } from './follower.ts'
 import type { ContainerRecord } from './pods.ts'
 
-/** The log of one container on its node, as a kubelet serves it. */
+/** Serves one container's log like a kubelet. */
 class NodeLog {
   lines: { readonly at: number; readonly text: string }[] = []
   previous: readonly string[] | null = null
-  /** Answers in place of the log, one a request. */
+  /** Overrides the responses to the next requests. */
   readonly answers: ((response: ServerResponse) => void)[] = []
   readonly queries: URLSearchParams[] = []
   readonly #open = new Set<ServerResponse>()
@@ -36,7 +35,7 @@ class NodeLog {
 
   write(...texts: readonly string[]): void {
     for (const text of texts) {
-      // No two lines of one moment, as with the nanoseconds of a node.
+      // Keep timestamps unique, like a node's nanosecond timestamps.
       this.#last = Math.max(Date.now(), this.#last + 1)
       const line = { at: this.#last, text: stamped(this.#last, text) }
       this.lines.push(line)
@@ -44,7 +43,7 @@ class NodeLog {
     }
   }
 
-  /** Ends all that follow; orderly, as when the container is over. */
+  /** Ends all streams normally, as when the container exits. */
   end(): void {
     for (const response of this.#open) response.end()
     this.#open.clear()
@@ -420,7 +419,7 @@ it('a container that waits for ever, with its pod changing all the while, leaves
   await done
   const left = added.mock.calls.length - removed.mock.calls.length
   vi.restoreAllMocks()
-  // Sockets of the server may have a few.
+  // The server's sockets add a few listeners.
   expect(left).toBeLessThan(100)
 })
 

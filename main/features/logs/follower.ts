@@ -18,7 +18,7 @@ import {
   waitingError,
 } from './words.ts'
 
-/** Where a source puts what it reads. */
+/** Receives a follower's lines, markers and phase changes. */
 export interface SourceSink {
   line(bytes: Buffer, time: LineTime, cut: number): void
   mark(text: string, meaning: LogMark['meaning']): void
@@ -32,22 +32,21 @@ export interface FollowerOptions {
   readonly slicer: Slicer
   readonly place: SourcePlace
   readonly options: LogOptions
-  /** True for a container that came after the others: all of its log is new. */
+  /** True if the Pod appeared after the session started, so its whole log is read. */
   readonly isLate: boolean
-  /** Takes the lines with which the log begins, where those of several are merged. */
+  /** Receives the initial lines when several logs are merged by timestamp. */
   readonly tail: { readonly input: TailInput; readonly merged: Promise<void> } | null
   readonly sink: SourceSink
 }
 
 const retries: Backoff = { initial: 500, factor: 2, maximum: 15_000, jitter: 0.3 }
-/** How long a kubelet may take to tell that a container is over, after its log has ended. */
+/** How long the kubelet may take to report termination after a container's log ends. */
 const settleMillis = 2500
 const triesToFinish = 5
 
 /**
- * Follows the log of one container, over its restarts, for as long as it is there. After every end of a
- * connection the log is read on from the last line, with what comes twice left out, so that all lines are
- * there once; where that cannot be said, a mark says why.
+ * Follows one container's log across restarts. After a disconnect, it resumes from the last line and drops
+ * duplicates. If lines may be missing or repeated, it inserts a warning marker.
  */
 export class Follower {
   readonly #options: FollowerOptions
@@ -55,22 +54,22 @@ export class Follower {
   readonly #closing = new AbortController()
   #record: ContainerRecord | null
   #uid: string
-  /** Ends the wait for news; nothing while none is waited for. */
+  /** Ends the current wait, if that wait can be interrupted by updates. */
   #wake: () => void = () => undefined
-  /** Ends any wait. */
+  /** Ends the current wait unconditionally. */
   #stopWaiting: () => void = () => undefined
   readonly #seen = new SeenLines()
   #delays: Generator<number, never>
-  /** One of the delays was used since a line came. */
+  /** Whether the backoff has advanced since the last line. */
   #hasWaited = false
-  /** When the server first answered, by its clock; for logs of which no line came before they were lost. */
+  /** Server time of the first response. Used to resume if the connection drops before any line. */
   #openedAt = Number.NaN
   #hasOpened = false
   #isTailOver = false
   #lastMark = ''
   /** Why the last attempt failed; undefined once one succeeds. */
   #lastError: AppErrorBody | undefined
-  /** The last connection was lost, and nothing read since tells that it did no harm. */
+  /** The connection was lost, and later reads have not yet confirmed that no lines were missed. */
   #isUnsure = false
 
   constructor(record: ContainerRecord, uid: string, options: FollowerOptions) {
@@ -80,7 +79,7 @@ export class Follower {
     this.#delays = this.#newDelays()
   }
 
-  /** Follows until the container is over or the follower closed. Rejects for a mistake of ours only. */
+  /** Follows until the container finishes or `close` is called. Rejects only on internal errors. */
   async run(): Promise<void> {
     const { options } = this.#options
     try {
@@ -92,7 +91,7 @@ export class Follower {
     }
   }
 
-  /** What is known of the container now; null when its pod is gone. */
+  /** Updates the container's state. `record` is null if the Pod was deleted. */
   update(record: ContainerRecord | null, uid: string): void {
     if (record !== null && uid !== this.#uid) this.#uid = uid
     this.#record = record
@@ -121,7 +120,7 @@ export class Follower {
     }
   }
 
-  /** Waits until the container has begun. Null when it never will. */
+  /** Returns null if the container will never start. */
   async #begun(): Promise<Run | null> {
     for (;;) {
       const record = this.#record
@@ -135,7 +134,7 @@ export class Follower {
     }
   }
 
-  /** Reads one run to its end. @returns false when nothing more can be read */
+  /** Reads one run to its end. Returns false if following should stop. */
   async #followRun(run: Run, first: LogQuery): Promise<boolean> {
     await this.#readTail(first)
     this.#isUnsure = false
@@ -153,7 +152,7 @@ export class Follower {
     return false
   }
 
-  /** The lines with which a log begins, merged with those of others. */
+  /** Reads the initial lines and waits until they are merged with the other logs. */
   async #readTail(first: LogQuery): Promise<void> {
     const { tail } = this.#options
     if (tail === null || this.#isTailOver) return
@@ -164,8 +163,8 @@ export class Follower {
   }
 
   /**
-   * After the end of a run: reads what a lost connection, or one that ended too early, may have left.
-   * @returns false when nothing more can be read
+   * Fetches lines that a dropped connection may have missed at the end of a run. Returns false if following
+   * should stop.
    */
   async #finish(run: Run, first: LogQuery): Promise<boolean> {
     for (let tries = 0; tries < triesToFinish && !this.#isClosed; tries++) {
@@ -188,7 +187,7 @@ export class Follower {
     return true
   }
 
-  /** Waits for the run after this one. @returns false when there is none */
+  /** Returns false if the container will not restart. */
   async #nextRun(run: Run): Promise<boolean> {
     const { place } = this.#options
     for (;;) {
@@ -216,7 +215,7 @@ export class Follower {
     }
   }
 
-  /** A log that is not followed: read once, again only where the connection is lost. */
+  /** Reads the log without following it, retrying transient errors. */
   async #readOnce(query: LogQuery): Promise<void> {
     while (!this.#isClosed) {
       const end = await this.#read({ ...query, ...this.#resumed(query) }, true)
@@ -233,11 +232,10 @@ export class Follower {
     return record?.isRunning === true && record.run === run.number && this.#uid === run.uid
   }
 
-  /** Where a log that was read before goes on. */
   #resumed(first: LogQuery): LogQuery {
     const from = this.#seen.resumeFrom
     if (from !== null) return { sinceTime: new Date(from * 1000).toISOString().replace('.000Z', 'Z') }
-    // Of a log with a bound nothing came yet: what is written after the first answer must not be left out.
+    // No lines yet. Resume from the first response, since `tailLines` could skip lines written since.
     if (first.tailLines === undefined || Number.isNaN(this.#openedAt)) return first
     return { sinceTime: new Date(this.#openedAt - 1000).toISOString() }
   }
@@ -282,7 +280,7 @@ export class Follower {
       this.#isUnsure = false
     }
     this.#lastMark = ''
-    // Lines come: the next loss is a new one.
+    // Reset the backoff now that lines are arriving.
     if (this.#hasWaited) this.#delays = this.#newDelays()
     this.#hasWaited = false
     if (input !== null) input.put({ bytes, cut, time })
@@ -326,14 +324,14 @@ export class Follower {
     if (!this.#isClosed) this.#options.sink.phase(phase, reason)
   }
 
-  /** What is said again and again, with no line between, is said once. */
+  /** Suppresses consecutive duplicate markers. */
   #mark(text: string, meaning: LogMark['meaning']): void {
     if (this.#isClosed || text === this.#lastMark) return
     this.#lastMark = text
     this.#options.sink.mark(text, meaning)
   }
 
-  /** Waits for news of the container, for the session's return, or for so long. */
+  /** Waits for a container update, a session reconnect or the timeout. */
   async #change(milliseconds?: number, wakes = true): Promise<void> {
     if (this.#isClosed) return
     const { clock, session } = this.#options
@@ -351,7 +349,7 @@ export class Follower {
   }
 }
 
-/** One life of a container: its pod, and how often it was restarted before. */
+/** One run of a container, identified by Pod UID and restart count. */
 interface Run {
   readonly uid: string
   readonly number: number

@@ -26,10 +26,10 @@ export interface Logs {
   close(): void
 }
 
-/** The `logs` domain: each session is open for as long as its stream. */
+/** Handlers for the `logs.*` methods. A session lives as long as its stream. */
 export function createLogs({ random = Math.random, limits = storeLimits, ...options }: LogsOptions): Logs {
   const sessions = new Map<string, LogSession>()
-  // Less than other streams take in one turn: what is shown is made in the same one.
+  // A shorter time slice than other streams use, because rendering runs in the same turn.
   const slicer = new Slicer(4)
   const sources = { ...options, random, limits, slicer }
   const find = (id: string): LogSession => {

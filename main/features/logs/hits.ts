@@ -7,16 +7,16 @@ import type { Selection } from './selection.ts'
 import { Stride } from './stride.ts'
 import { searchedText } from './text.ts'
 
-/** Entries of a selection that a search meets, found in slices. */
+/** Finds search matches in a selection incrementally, yielding to the event loop. */
 export class Hits {
   readonly #store: LineStore
   readonly #selection: Selection
   readonly #meets: TextTest
   readonly #slicer: Slicer
   readonly #changed: () => void
-  /** Numbers of entries. */
+  /** Sequence numbers of the matching entries. */
   readonly #list = new NumberList()
-  /** Entries below this number were looked at. */
+  /** Entries below this number have been searched. */
   #position = 0
   #isRunning = false
   #isClosed = false
@@ -31,24 +31,20 @@ export class Hits {
     this.advance()
   }
 
-  /** Whether an entry is met; one that was not looked at yet by what is shown of it. */
+  /** Falls back to the visible text if the entry has not been searched yet. */
   has(number: number, shown: string): boolean {
     if (number >= this.#position) return this.#meets(shown)
     const place = this.#list.lowerBound(number)
     return place < this.#list.length && this.#list.at(place) === number
   }
 
-  /** Hits among the entries below a number. */
   countBelow(number: number): number {
     return this.#list.lowerBound(number)
   }
 
-  /**
-   * Number of the nearest hit at or behind `from`, or at or before it; null for none. Waits until all in
-   * between was looked at.
-   */
+  /** Returns the nearest match starting at `from`, or null. Waits for the search to cover that range. */
   async find(from: number, below: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
-    // What comes later is not waited for.
+    // Do not wait for lines that arrive later.
     const end = Math.min(below, this.#store.end)
     const wake = (): void => this.#wake()
     signal.addEventListener('abort', wake)
@@ -96,7 +92,7 @@ export class Hits {
       const number = this.#selection.at(place)
       const block = this.#store.block(number)
       this.#position = number + 1
-      // What is shown for the sake of another is no hit: it comes and goes with that one.
+      // Context lines do not count as matches.
       const isLine = block.code(number) !== markCode && !this.#selection.isContext(place)
       const bytes = block.text(number)
       if (isLine && this.#meets(searchedText(bytes))) this.#list.push(number)

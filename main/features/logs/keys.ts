@@ -1,24 +1,24 @@
 import { jsonFields } from '#shared/logs/fields.ts'
 
 const openBrace = 0x7b
-/** Of so many JSON lines one is looked at, once the first ones were. */
+/** After the first `initialSampleSize` JSON lines, only every nth is sampled. */
 const everyOther = 50
 const firstLines = 200
-/** Names of members that are counted; programs that make them up could have millions. */
+/** Logs with generated keys could otherwise add millions. */
 const mostKeys = 1000
 const mostTold = 50
 const longestKey = 200
 const bounds = { members: 100, length: 1, total: 100_000 }
-/** Longer lines are not looked at. */
+/** Longer lines are not sampled. */
 const longestLine = 32 * 1024
 
-/** The members that JSON lines have, by a sample. */
+/** Samples JSON log lines to find their most common keys. */
 export class LineKeys {
   readonly #counts = new Map<string, number>()
   #lines = 0
   #told: readonly string[] | null = []
 
-  /** @param bytes a line with its time in front */
+  /** @param prefix length of the timestamp at the start of `bytes` */
   see(bytes: Buffer, prefix: number): void {
     if (bytes[prefix] !== openBrace || bytes.length > longestLine) return
     this.#lines++
@@ -31,7 +31,7 @@ export class LineKeys {
     }
   }
 
-  /** The most frequent first. */
+  /** Keys in descending order of frequency. */
   get top(): readonly string[] {
     this.#told ??= [...this.#counts]
       .sort((a, b) => b[1] - a[1])

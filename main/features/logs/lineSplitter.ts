@@ -2,12 +2,10 @@ import { Buffer } from 'node:buffer'
 
 const newline = 0x0a
 
-/**
- * Parts bytes into lines. Of a line longer than the bound the beginning is kept, and the rest counted.
- */
+/** Splits a byte stream into lines, truncating those that exceed the limit. */
 export class LineSplitter {
   readonly #longest: number
-  /** Beginning of a line whose end has not come yet. */
+  /** The incomplete line from earlier chunks. */
   #parts: Buffer[] = []
   #length = 0
   #cut = 0
@@ -16,7 +14,7 @@ export class LineSplitter {
     this.#longest = longest
   }
 
-  /** @param take told each line without its end, and how many bytes of it were cut off */
+  /** @param onLine receives each line without its newline */
   push(chunk: Uint8Array, take: (line: Buffer, cut: number) => void): void {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength)
     let from = 0
@@ -31,7 +29,7 @@ export class LineSplitter {
     if (from < bytes.length) this.#keep(bytes.subarray(from))
   }
 
-  /** Takes what came after the last line end as a line, if there is anything. */
+  /** Emits the incomplete last line, if any. */
   rest(take: (line: Buffer, cut: number) => void): void {
     if (this.#length === 0) return
     const [only = Buffer.alloc(0)] = this.#parts

@@ -9,21 +9,21 @@ export interface StoreLimits {
 
 export const storeLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
 
-/** Bytes of a line that are kept; what is longer is cut. */
+/** Longer lines are truncated. */
 export const longestLine = 1024 * 1024
 
 type MarkWords = Pick<LogMark, 'source' | 'text' | 'meaning'>
 
-/** Source of marks that concern all. */
+/** Source ID for markers that apply to all sources. */
 const everySource = 0xffffffff
 
 /**
- * Lines of all sources in the order in which they came, in bounded memory: when there is no more room the
- * oldest go, a block at a time. Numbers count up over lines and marks and are never used twice.
+ * A bounded buffer of log entries in arrival order. When full, it evicts the oldest block. Lines and markers
+ * share one sequence of numbers, which are never reused.
  */
 export class LineStore {
   readonly #limits: StoreLimits
-  /** Oldest first; those before `#head` are gone. */
+  /** Oldest first. Blocks before `#head` have been evicted. */
   #blocks: Block[] = []
   #head = 0
   #lines = 0
@@ -31,22 +31,22 @@ export class LineStore {
   #first = 0
   readonly levels = new Uint32Array(8)
   readonly #marks = new Map<number, MarkWords>()
-  /** Bytes that were cut off lines, by number. */
+  /** Keyed by entry number. */
   readonly #cut = new Map<number, number>()
   dropped = 0
-  /** Lines ever taken in. */
+  /** Includes evicted lines. */
   taken = 0
 
   constructor(limits: StoreLimits = storeLimits) {
     this.#limits = limits
   }
 
-  /** Number of the oldest entry that is held. */
+  /** Number of the oldest buffered entry. */
   get first(): number {
     return this.#first
   }
 
-  /** Number that the next entry gets. */
+  /** Number of the next entry. */
   get end(): number {
     return this.#blocks.at(-1)?.end ?? this.#first
   }
@@ -60,9 +60,8 @@ export class LineStore {
   }
 
   /**
-   * @param bytes the line with its time, which is copied
-   * @param prefix bytes of the time and the blank behind it
-   * @param cut bytes that the line had beyond `bytes`
+   * @param bytes the line, including its timestamp; it is copied
+   * @param prefix length of the timestamp and the space after it
    */
   line(source: number, bytes: Uint8Array, prefix: number, cut = 0): void {
     const block = this.#blockFor(bytes.length)
@@ -81,7 +80,7 @@ export class LineStore {
     block.mark(mark.source ?? everySource)
   }
 
-  /** Null for what is no mark, or is gone. */
+  /** Returns null if the entry is not a marker or has been evicted. */
   markAt(number: number): MarkWords | null {
     return this.#marks.get(number) ?? null
   }
@@ -90,7 +89,7 @@ export class LineStore {
     return this.#cut.get(number) ?? 0
   }
 
-  /** The block of an entry that is held. */
+  /** Returns the block that contains a buffered entry. */
   block(number: number): Block {
     let low = this.#head
     let high = this.#blocks.length - 1
@@ -104,7 +103,7 @@ export class LineStore {
     return found
   }
 
-  /** What is held now, for a reader that takes its time: blocks that go meanwhile stay readable. */
+  /** The returned blocks stay readable even if they are evicted later. */
   snapshot(): StoreSnapshot {
     const blocks = this.#blocks.slice(this.#head)
     return { blocks, first: this.#first, end: this.end, dropped: this.dropped }
@@ -125,7 +124,6 @@ export class LineStore {
     return block
   }
 
-  /** Lets the oldest block go. */
   #drop(): void {
     const block = this.#blocks[this.#head]
     if (block === undefined || this.#blocks.length - this.#head < 2) return
@@ -150,7 +148,7 @@ export interface StoreSnapshot {
   readonly dropped: number
 }
 
-/** Keys went in in their order. */
+/** Relies on the keys being inserted in ascending order. */
 function forgetBefore(numbers: Map<number, unknown>, first: number): void {
   for (const number of numbers.keys()) {
     if (number >= first) return

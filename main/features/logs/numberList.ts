@@ -1,9 +1,9 @@
 const chunkLength = 8192
 
-/** Numbers that only grow, added at the end and let go at the front, eight bytes each. */
+/** A sorted list of numbers that is appended to at the end and trimmed from the front. */
 export class NumberList {
   #chunks: Float64Array[] = []
-  /** Place of the first number within the first chunk. */
+  /** Index of the first number within the first chunk. */
   #offset = 0
   #length = 0
 
@@ -20,13 +20,12 @@ export class NumberList {
     this.#length++
   }
 
-  /** @param place from 0 on, below `length` */
   at(place: number): number {
     const at = this.#offset + place
     return this.#chunks[Math.floor(at / chunkLength)]?.[at % chunkLength] ?? Number.NaN
   }
 
-  /** Place of the first number that is not below `number`. */
+  /** Returns the index of the first element that is at least `number`. */
   lowerBound(number: number): number {
     let low = 0
     let high = this.#length
@@ -38,7 +37,7 @@ export class NumberList {
     return low
   }
 
-  /** Lets go the numbers below `number`. @returns how many there were */
+  /** Removes the elements below `number` and returns how many were removed. */
   dropBelow(number: number): number {
     const count = this.lowerBound(number)
     this.#offset += count

@@ -3,24 +3,23 @@ import type { StoreKind } from '#main/cluster/watch/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
-/** How a container's run came to its end. */
 export interface RunEnd {
   readonly exitCode: number
   readonly reason: string
 }
 
-/** What following a container's log asks of its pod. */
+/** The container state needed to follow its log. */
 export interface ContainerRecord {
   readonly name: string
   readonly kind: LogSource['kind']
-  /** Counts the restarts; null while it never began. */
+  /** The restart count, or null if the container has not started. */
   readonly run: number | null
   readonly isRunning: boolean
-  /** The kubelet begins it again when it is over. */
+  /** Whether the kubelet restarts the container after it exits. */
   readonly isRestarted: boolean
-  /** How this run ended, or the one before it. */
+  /** The current or previous termination. */
   readonly end: RunEnd | null
-  /** Why it does not run, in the kubelet's words; empty where nothing is said. */
+  /** Why the container is waiting, or empty. */
   readonly waiting: string
 }
 
@@ -33,7 +32,7 @@ export interface PodRecord {
   readonly containers: readonly ContainerRecord[]
 }
 
-/** Pods of a watch, as much of each as following logs needs. */
+/** A watch store that keeps only the Pod fields needed to follow logs. */
 export const podStores: StoreKind<FactStore<PodRecord>> = factStores('objects', ({ object }) =>
   object === null ? null : podRecord(object),
 )
@@ -87,7 +86,7 @@ function containerRecord(
   const isRunning = isMapping(state.running)
   const hasBegun = isRunning || end !== null
   const own = stringOf(container.restartPolicy)
-  // A sidecar is an init container that is restarted as long as the pod lives, and runs beside the others.
+  // A sidecar is an init container with `restartPolicy: Always`. Treat it as a regular container.
   const isSidecar = kind === 'init' && own === 'Always'
   return {
     name: stringOf(container.name),

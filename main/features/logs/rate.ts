@@ -1,12 +1,12 @@
 const step = 100
 const steps = 10
 
-/** Lines of the last second. */
+/** Counts lines over a sliding one-second window. */
 export class LineRate {
   readonly #counts = new Uint32Array(steps)
   #at = 0
 
-  /** @param now by the clock's `elapsed` */
+  /** @param now the value of `clock.elapsed()` */
   add(count: number, now: number): void {
     this.#move(now)
     const place = this.#at % steps

@@ -14,25 +14,25 @@ export interface LogReading {
   readonly place: SourcePlace
   readonly query: LogQuery
   readonly signal: AbortSignal
-  /** The server accepted; @param date what its clock said, in milliseconds since the epoch, or NaN */
+  /** Receives the response's Date header in milliseconds since the epoch, or NaN. */
   readonly opened: (date: number) => void
   readonly line: (bytes: Buffer, cut: number) => void
-  /** Called after each part of the answer; waits when lines come faster than they are taken. */
+  /** Awaited after each chunk to apply backpressure. */
   readonly pause: () => Promise<void>
-  /** Whether what comes behind the last line end is a line: nothing can be added to it any more. */
+  /** Emits a last line that has no newline. Set when the log can no longer grow. */
   readonly takesRest: boolean
 }
 
 export type ReadingEnd =
   | { readonly type: 'ended' }
-  /** It was refused or not answered: nothing was read. */
+  /** The request failed before any data was read. */
   | { readonly type: 'refused'; readonly error: AppErrorBody }
   | { readonly type: 'lost'; readonly error: AppErrorBody }
   | { readonly type: 'closed' }
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-/** Reads one answer of `GET pods/log` to its end. Never throws what can be expected. */
+/** Streams one `GET pods/log` response. Expected errors are returned, not thrown. */
 export async function readLog(reading: LogReading): Promise<ReadingEnd> {
   const { session, place, query, signal } = reading
   const { namespace, pod, container } = place

@@ -35,7 +35,7 @@ it('never writes over what is there', async () => {
   await writeFile(file, 'mine')
   await expect(save(file, texts('other'))).rejects.toThrow('already exists')
   expect(await readFile(file, 'utf8')).toBe('mine')
-  // Not even what came while it wrote.
+  // This includes a file created during the write.
   const late = path.join(folder, 'b.log')
   const meanwhile = async function* (): AsyncGenerator<string> {
     yield 'other'
@@ -76,7 +76,7 @@ it('one that is given up ends as such, and leaves nothing', async () => {
   const saving = new AbortController()
   const counting = { lines: 0 }
   const slicer = new Slicer()
-  // A caller that goes while the file is written.
+  // Abort partway through the write.
   slicer.isSpent = () => {
     if (counting.lines === 100) saving.abort()
     return false

@@ -10,19 +10,17 @@ export interface SavedFile {
 }
 
 export interface SavePlace {
-  /** An absolute path, or one below the home folder with `~/`; null for a new file in the user's downloads. */
+  /** An absolute or `~/` path. Null creates a file in the Downloads folder. */
   readonly wanted: string | null
-  /** Of that new file, without its ending. */
+  /** The default file name, without an extension. */
   readonly name: string
   /** The user's home folder. */
   readonly home: string
 }
 
 /**
- * Writes text to a file that was not there before, which only its owner may read: under another name
- * first, so that it is there whole or not at all. What comes in is written as it comes.
- * @throws AppError `invalid` for a path that cannot be one, `conflict` for a file that is there, `badConfig`
- * for one that cannot be written
+ * Streams text atomically to a new file with mode 0600.
+ * @throws AppError `invalid` for a bad path, `conflict` if the file exists, `badConfig` if the write fails
  */
 export async function saveText(
   { wanted, name, home }: SavePlace,
@@ -50,7 +48,7 @@ async function writeDraft(draft: string, texts: AsyncIterable<string>): Promise<
   let bytes = 0
   try {
     for await (const text of texts) {
-      // Unlike `write`, which may stop before the end.
+      // `write` could write only part of the text.
       await handle.writeFile(text)
       bytes += Buffer.byteLength(text)
     }
@@ -61,7 +59,7 @@ async function writeDraft(draft: string, texts: AsyncIterable<string>): Promise<
   return bytes
 }
 
-/** A link is refused where the name is taken; where there are no links the name is taken first. */
+/** `link` fails if the target exists. Without hard link support, reserve the name and then rename. */
 async function settle(draft: string, file: string): Promise<void> {
   try {
     await link(draft, file)
@@ -82,7 +80,7 @@ function isThere(file: string): AppError {
   })
 }
 
-/** Content of logs comes from anybody: it goes into files that nothing runs. */
+/** Log content is untrusted, so allow only non-executable extensions. */
 const extension = /\.(?:log|txt|jsonl|ndjson)$/i
 
 function checkedPath(wanted: string, home: string): string {
@@ -103,7 +101,7 @@ async function freeName(folder: string, name: string): Promise<string> {
   return path.join(folder, `${name}-${randomUUID().slice(0, 8)}.log`)
 }
 
-/** The folder that the system names for downloads, or one of that name, or the home folder. */
+/** Returns the XDG download folder, or else ~/Downloads, or else the home folder. */
 async function downloadsFolder(home: string): Promise<string> {
   const named = await xdgDownloads(home)
   for (const folder of [named, path.join(home, 'Downloads')])
@@ -128,7 +126,7 @@ async function exists(file: string): Promise<boolean> {
     await access(file)
     return true
   } catch (error) {
-    // What may not be looked at is there.
+    // Treat an inaccessible path as existing.
     return (error as NodeJS.ErrnoException).code !== 'ENOENT'
   }
 }

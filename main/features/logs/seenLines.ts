@@ -1,6 +1,6 @@
 import type { LineTime } from './times.ts'
 
-/** Lines of one second that are remembered to tell repeats: eight bytes each. */
+/** Each hash takes eight bytes. */
 const mostRemembered = 500_000
 const firstRoom = 256
 
@@ -11,33 +11,32 @@ interface Second {
 }
 
 /**
- * The lines of the last two seconds of one container's run, for going on after a lost connection. A
- * kubelet takes `sinceTime` by the whole second (the API server hands it on in RFC 3339 without a
- * fraction) and may write lines of two streams slightly out of order: one second more is asked for, and
- * what is known already is dropped, equal lines by their count.
+ * Deduplicates lines after a reconnect, using hashes of the last two seconds of lines. The API server
+ * truncates `sinceTime` to whole seconds, and stdout and stderr can be slightly out of order, so the follower
+ * re-requests one extra second. Identical lines are matched by count.
  */
 export class SeenLines {
   #last: Second | null = null
   #before: Second | null = null
-  /** Lines that were seen and may come again, with how often; null while nothing comes again. */
+  /** Counts of the lines expected to repeat, by hash. Null if none are expected. */
   #expected: Map<number, number> | null = null
   #lastHash = 0
-  /** Of the first line: what was written before it was not asked for, though its second is asked for again. */
+  /** Timestamp of the first line. Resuming can return older lines, which are dropped. */
   #first: LineTime | null = null
   #isLastMet = true
-  /** A line of the present run came. */
+  /** Whether a line of the current run has been received. */
   #isInRun = false
-  /** Why repeats or gaps cannot be told; empty while they can. */
+  /** Explains why deduplication is unreliable, or empty. */
   #doubt = ''
 
-  /** Whole second since the epoch from which on to ask again; null where no line with a time came yet. */
+  /** The `sinceTime` to resume from, in epoch seconds. Null until a timestamped line arrives. */
   get resumeFrom(): number | null {
     return this.#last === null || !this.#isInRun ? null : this.#last.second - 1
   }
 
   /**
-   * The container was started again: what comes is another log. What was seen is still left out, should the
-   * beginning of this log have been taken for the end of the last one.
+   * Called when the container restarts. Hashes are kept, in case the new run's first lines were already read
+   * as part of the previous run.
    */
   newRun(): void {
     this.#isInRun = false
@@ -45,7 +44,7 @@ export class SeenLines {
     this.#isLastMet = true
   }
 
-  /** What comes from now on begins with lines that were seen. */
+  /** Prepares to drop the lines that the next request repeats. */
   resume(): void {
     if (this.#last === null) return
     const expected = new Map<number, number>()
@@ -61,9 +60,9 @@ export class SeenLines {
   }
 
   /**
-   * Notes a line.
-   * @returns `repeat` for one that was seen, or is older than all that were asked for; `gap` for the first new one when the last line seen did not
-   * come again before it, so that lines between the two may be missing
+   * Records and classifies a line.
+   * @returns `repeat` for a duplicate or a line older than the first; `gap` if a new line arrives before the
+   * last known line has repeated, so lines may be missing
    */
   take(line: Uint8Array, time: LineTime): 'new' | 'repeat' | 'gap' {
     const hash = hashOf(line)
@@ -89,12 +88,12 @@ export class SeenLines {
     return isGap ? 'gap' : 'new'
   }
 
-  /** Whether what came since `resume` does not join on to what was seen. */
+  /** Whether the last known line has not been repeated since `resume`. */
   get isApart(): boolean {
     return !this.#isLastMet
   }
 
-  /** Answers once why repeats or gaps cannot be told, in a sentence; empty where they can. */
+  /** Returns and clears the pending warning. */
   takeDoubt(): string {
     const doubt = this.#doubt
     this.#doubt = ''
@@ -120,7 +119,7 @@ export class SeenLines {
   #bucket(second: number): Second {
     const last = this.#last
     if (last?.second === second) return last
-    // A line of the other stream, a moment late.
+    // stdout and stderr can be slightly out of order.
     if (last !== null && second === last.second - 1) {
       this.#before = this.#before?.second === second ? this.#before : bucketOf(second)
       return this.#before

@@ -7,26 +7,26 @@ import { NumberList } from './numberList.ts'
 import { Stride } from './stride.ts'
 import { searchedText } from './text.ts'
 
-/** What a filter lets through, found in slices as lines come and when the filter is new. */
+/** The entries that pass a filter, computed incrementally. */
 export interface Selection {
-  /** Entries let through, of those held and looked at. */
+  /** Number of selected entries that are still buffered. */
   readonly length: number
-  /** Entries that were let through and are not held any more. */
+  /** Number of selected entries that have been evicted. */
   readonly gone: number
-  /** Entries below this number were looked at. */
+  /** Entries below this number have been filtered. */
   readonly position: number
-  /** Number of the entry at a place. */
+  /** Returns the entry number at an index. */
   at(place: number): number
-  /** Whether it is there for the sake of one beside it. */
+  /** Whether the entry is included only as context for a nearby match. */
   isContext(place: number): boolean
-  /** Place of the first entry that is not below a number. */
+  /** Returns the index of the first entry whose number is at least `number`. */
   placeOf(number: number): number
-  /** There are new lines, or old ones are gone. */
+  /** Catches up after lines are added to or evicted from the store. */
   advance(): void
   close(): void
 }
 
-/** @param changed called when more was found */
+/** @param onChange called when more entries are selected */
 export function select(
   store: LineStore,
   filter: CompiledFilter,
@@ -70,11 +70,11 @@ class Everything implements Selection {
   }
 
   advance(): void {
-    // It follows the store by itself.
+    // Reads directly from the store.
   }
 
   close(): void {
-    // It holds nothing.
+    // Nothing to release.
   }
 }
 
@@ -84,7 +84,7 @@ class Filtered implements Selection {
   readonly #slicer: Slicer
   readonly #changed: () => void
   readonly #context: ContextLines
-  /** Number times two, plus one for context. */
+  /** Encoded as `number * 2`, plus 1 for context lines. */
   readonly #list = new NumberList()
   #position: number
   #isRunning = false
@@ -130,7 +130,7 @@ class Filtered implements Selection {
     this.#isClosed = true
   }
 
-  /** Looks at what was not looked at yet, a slice a turn of the event loop. */
+  /** Filters pending entries, one time slice per event loop iteration. */
   async #run(): Promise<void> {
     this.#isRunning = true
     while (!this.#isClosed && this.#position < this.#store.end) {

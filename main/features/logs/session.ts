@@ -19,20 +19,20 @@ export interface SessionSources {
   readonly random: () => number
   readonly slicer: Slicer
   readonly limits: StoreLimits
-  /** True for a dump, whose logs are what they are. */
+  /** Snapshot logs are static and cannot be followed. */
   readonly isDump: (context: string) => boolean
   readonly onBug: (error: unknown) => void
 }
 
-/** Between two notices at least, in milliseconds: eyes follow no faster, and drawing takes the core from the reading. */
+/** Faster updates would be unreadable, and rendering competes with reading for CPU. */
 const noticeEvery = 50
-/** Pods change often while they start: they are looked at together. */
+/** Batches the frequent Pod updates during startup. */
 const lookEvery = 50
-/** Between two looks whether the context is open. */
+/** Retry interval while the context is not open. */
 const openEvery = 500
 const rateEvery = 1000
 
-/** One log that is followed: where its lines come from, the lines, and what is shown of them. */
+/** A log session, with its sources, line buffer and view. */
 export class LogSession implements OpenState<{ readonly view: LogView }, PodLogFrame> {
   readonly store: LineStore
   readonly view: LinesView
@@ -48,11 +48,11 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   #noticedAt = Number.NEGATIVE_INFINITY
   #isChanged = true
   #isClosed = false
-  /** Lines of this turn of the event loop. */
+  /** Lines received in the current event loop iteration. */
   #came = 0
   #isAdvancing = false
 
-  /** @throws AppError `invalid` for a filter or a search that is none */
+  /** @throws AppError `invalid` for an invalid filter or search */
   constructor(params: FollowParams, from: SessionSources, notify: () => void) {
     this.#params = params
     this.#from = from
@@ -67,7 +67,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     if (!this.#isChanged || this.#isClosed) return undefined
     this.#isChanged = false
     const rate = this.#rate.perSecond(this.#from.clock.elapsed())
-    // When nothing comes any more, that is told, too.
+    // Refresh later so that the rate drops to zero if lines stop arriving.
     if (rate > 0) this.#after('rate', rateEvery, () => this.#changed())
     return {
       sources: this.#sources?.list ?? [],
@@ -89,7 +89,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     this.#changed()
   }
 
-  /** Pod and container of each source, for texts. */
+  /** Returns each source's Pod and container name, for saved and copied text. */
   sourceNames(): ReadonlyMap<number, string> {
     return new Map(this.#sources?.list.map(({ id, pod, container }) => [id, `${pod} ${container}`]))
   }
@@ -152,7 +152,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     this.#advance()
   }
 
-  /** Once a turn for all lines of the turn. */
+  /** Updates the view at most once per event loop iteration. */
   #advance(): void {
     if (this.#isAdvancing) return
     this.#isAdvancing = true
@@ -179,7 +179,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     this.#notify()
   }
 
-  /** Runs once after a time, however often it is asked for meanwhile. */
+  /** Does nothing if a timer with this key is already pending. */
   #after(what: string, milliseconds: number, run: () => void): void {
     if (this.#timers.has(what) || this.#isClosed) return
     const timer = this.#from.clock.after(milliseconds, () => {

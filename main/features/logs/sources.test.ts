@@ -1,4 +1,3 @@
-/** Which containers are followed, and the order in which what they wrote before is shown. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -49,7 +48,7 @@ let sources: Sources
 let closeAll: () => void
 const lines: [number, string][] = []
 const marks: string[] = []
-/** What the log of a pod is at first. */
+/** Initial log content by Pod name. */
 const logs = new Map<string, string>()
 const open = new Set<ServerResponse>()
 
@@ -64,7 +63,7 @@ beforeEach(async () => {
     response.writeHead(200)
     response.flushHeaders()
     const since = new URL(url, 'http://x').searchParams.get('sinceTime') ?? ''
-    // Times of one form are in the order of their letters.
+    // Timestamps in the same format sort lexicographically.
     for (const line of logs.get(name)?.match(/.+\n/g) ?? []) if (line >= since) response.write(line)
     if (!url.includes('follow=true')) response.end()
     else {
@@ -89,7 +88,7 @@ function begin(more: Partial<LogOptions> = {}): void {
   const api = createApi(session, { clock: systemClock })
   const made = new Sources({
     api,
-    // A container is waited for ten times as long as it is for users: the machine may be busy.
+    // Makes the merge timeout ten times longer, in case the machine is busy.
     clock: { ...systemClock, elapsed: () => systemClock.elapsed() / 10 },
     random: () => 0,
     slicer: new Slicer(),

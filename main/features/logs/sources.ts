@@ -8,9 +8,9 @@ import { Follower } from './follower.ts'
 import type { ContainerRecord, PodRecord } from './pods.ts'
 import { type TailLine, TailMerge } from './tailMerge.ts'
 
-/** Containers whose logs are followed at once. Each holds a connection here, and one on its node. */
+/** Each followed container uses a connection on the client and on its node. */
 const mostFollowed = 100
-/** Containers that are over and listed still. */
+/** Above this count, finished containers are removed from the list. */
 const mostListed = 500
 
 interface Source {
@@ -23,7 +23,7 @@ interface Source {
   reason: AppErrorBody | undefined
   lines: number
   uid: string
-  /** Null until it begins. */
+  /** Null until following starts. */
   follower: Follower | null
 }
 
@@ -46,20 +46,20 @@ export interface SourcesOptions {
 
 interface Wanted {
   readonly key: string
-  /** Place among the containers of its pod. */
+  /** Index of the container within its Pod. */
   readonly place: number
   readonly pod: PodRecord
   readonly container: ContainerRecord
 }
 
-/** The containers whose logs are read: they join and leave with their pods. */
+/** Tracks the followed containers as Pods are added and removed. */
 export class Sources {
   readonly #options: SourcesOptions
   readonly #sources = new Map<string, Source>()
   #ids = 0
   #merge: TailMerge | null = null
   readonly #byId = new Map<number, Source>()
-  /** Uids of the pods of the first look: what others write is new from its first line on. */
+  /** UIDs from the first sync. Pods that appear later are read from their first line. */
   #firstPods: ReadonlySet<string> = new Set()
   #pods: readonly PodRecord[] = []
   #hasBegun = false
@@ -77,7 +77,7 @@ export class Sources {
     }))
   }
 
-  /** What is not followed for want of room. */
+  /** Reports the containers skipped because of `maxFollowed`. */
   get problems(): readonly AppErrorBody[] {
     if (this.#leftOut === 0) return []
     return [
@@ -89,7 +89,7 @@ export class Sources {
     ]
   }
 
-  /** Takes the pods that there are now. */
+  /** Reconciles the sources with the current Pods. */
   take(pods: readonly PodRecord[]): void {
     if (this.#isClosed) return
     this.#pods = pods
@@ -101,7 +101,7 @@ export class Sources {
     const followed = [...this.#sources.values()].filter(({ phase }) => !isOver(phase)).length
     const room = Math.max(0, mostFollowed - followed)
     this.#leftOut = Math.max(0, fresh.length - room)
-    // Numbered by name: the order of a list of pods is nobody's.
+    // Assign IDs in name order, because the order of the Pod list is arbitrary.
     const joining = fresh.slice(0, room).sort(byName)
     if (!isLate) this.#begin(joining)
     else for (const each of joining) this.#join(each, null)
@@ -131,7 +131,7 @@ export class Sources {
     )
   }
 
-  /** The containers of the first look: what their logs begin with is merged. */
+  /** Starts the initial containers and merges their first lines by timestamp. */
   #begin(joining: readonly Wanted[]): void {
     this.#hasBegun = true
     const { clock, slicer, options, line } = this.#options
@@ -193,7 +193,7 @@ export class Sources {
         phase: (phase, reason) => {
           source.phase = phase
           source.reason = reason
-          // There is room for one that was left out.
+          // A slot is now free for a skipped container.
           if (isOver(phase) && this.#leftOut > 0) queueMicrotask(() => this.take(this.#pods))
           changed()
         },
@@ -228,7 +228,7 @@ export class Sources {
     } else source.follower?.update(wanted?.container ?? null, source.uid)
   }
 
-  /** One mark for all pods of one moment. */
+  /** Adds one marker for all Pods that were added together. */
   #tell(joined: readonly Wanted[]): void {
     const names = [...new Set(joined.map(({ pod }) => pod.name))]
     if (names.length === 0) return
@@ -262,7 +262,7 @@ function byName(a: Wanted, b: Wanted): number {
   return one < other ? -1 : 1
 }
 
-/** Those that run come first, then those of the newest pods. */
+/** Running containers first, then those of the newest Pods. */
 function byUrgency(a: Wanted, b: Wanted): number {
   const running = Number(b.container.isRunning) - Number(a.container.isRunning)
   return running || b.pod.created - a.pod.created

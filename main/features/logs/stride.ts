@@ -1,12 +1,12 @@
 const lines = 32
 const bytes = 32 * 1024
 
-/** When the clock is to be looked at: after so many lines or, as they may be long, so many bytes. */
+/** Limits how often a hot loop reads the clock, by line count or, for long lines, by bytes. */
 export class Stride {
   #lines = 0
   #bytes = 0
 
-  /** Counts a line. @param length its bytes */
+  /** Counts a line of `length` bytes and returns true when the clock should be checked. */
   isOver(length: number): boolean {
     this.#lines++
     this.#bytes += length

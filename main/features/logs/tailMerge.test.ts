@@ -7,7 +7,7 @@ import { type TailInput, TailMerge } from './tailMerge.ts'
 const second = (input: TailInput, at: number, length = 1): void =>
   input.put({ bytes: Buffer.alloc(length), cut: 0, time: { prefix: 0, second: at, nanosecond: 0 } })
 
-/** Puts lines as a connection does, until there is no room. @returns how many that were */
+/** Pushes lines until the input is full and returns their count. */
 async function fill(input: TailInput, length: number): Promise<number> {
   for (let count = 1; count < 10_000; count++) {
     second(input, count, length)
@@ -55,7 +55,7 @@ it.each([
     expect(taken).not.toHaveBeenCalled()
     const room = full.room()
     silent.end()
-    // All were given out: there is room again, for as many.
+    // Resolves once all buffered lines have been emitted.
     await room
     expect(taken).toHaveBeenCalledTimes(most)
     full.end()

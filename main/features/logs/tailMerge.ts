@@ -2,31 +2,29 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { LineTime } from './times.ts'
 
-/** A line that waits for those of other containers that were written before it. */
 export interface TailLine {
   readonly bytes: Buffer
   readonly cut: number
   readonly time: LineTime
 }
 
-/** Lines and bytes that wait of one container; its connection is not read on meanwhile. */
+/** Per-container buffer limits. Reading pauses while either is reached. */
 const mostWaiting = 2000
 const mostWaitingBytes = 1024 * 1024
-/** A container that sends nothing is not waited for longer than this, in milliseconds. */
+/** Stop waiting for a container that sends nothing for this long. */
 const patience = 3000
 
-/** Where one container puts the lines with which its log begins. */
+/** Receives one container's initial lines. */
 export interface TailInput {
   put(line: TailLine): void
-  /** Settles when there is room again. */
+  /** Resolves when the buffer has space. */
   room(): Promise<void>
   end(): void
 }
 
 /**
- * Brings the lines with which the logs of several containers begin into the order of their times, with
- * nothing held but a few lines of each. What a container sends after all others waited too long for it
- * comes by arrival.
+ * Merges the initial lines of several containers by timestamp, using a small buffer for each. Lines from a
+ * container that timed out may be emitted out of order.
  */
 export class TailMerge {
   readonly #clock: Clock
@@ -42,7 +40,7 @@ export class TailMerge {
     this.#out = out
   }
 
-  /** Before `run`. */
+  /** Must be called before `run`. */
   add(source: number): TailInput {
     const input = new Input(source, this.#clock.elapsed(), () => {
       input.heardAt = this.#clock.elapsed()
@@ -52,7 +50,7 @@ export class TailMerge {
     return input
   }
 
-  /** Settles when every container has ended its tail. */
+  /** Resolves when all inputs have ended and been drained. */
   async run(): Promise<void> {
     while (!this.#isClosed) {
       const open = this.#inputs.filter(input => !input.isOver)
@@ -71,7 +69,7 @@ export class TailMerge {
     this.#wake()
   }
 
-  /** Gives out lines as long as every container that is waited for has one. */
+  /** Emits lines in timestamp order until an input runs empty. */
   #give(open: readonly Input[]): void {
     for (let count = 0; count < 200; count++) {
       let first: Input | null = null
@@ -101,11 +99,10 @@ export class TailMerge {
 class Input implements TailInput {
   readonly source: number
   readonly #changed: () => void
-  /** When something last came of it, by the clock's `elapsed`. */
+  /** A value of `clock.elapsed()`. */
   heardAt: number
   #lines: TailLine[] = []
   #taken = 0
-  /** Of the lines that wait. */
   #bytes = 0
   #hasEnded = false
   #resume: () => void = () => undefined

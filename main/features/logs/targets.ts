@@ -14,18 +14,18 @@ import {
 import { type PodRecord, podRecord, podStores } from './pods.ts'
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
-/** Who may read a pod but not watch pods sees it as old as this, in milliseconds. */
+/** Used if the user can get a Pod but cannot watch Pods. */
 const pollMillis = 5000
 
 export interface TargetSources {
   readonly api: ApiClient
   readonly watches: Watches
   readonly clock: Clock
-  /** Called when the pods, or what is said of them, may be others. */
+  /** Called when the Pods or problems may have changed. */
   readonly changed: () => void
 }
 
-/** The pods that a target means, kept current: they come and go, and so does what they are selected by. */
+/** Watches the Pods of a log target, including changes to the owner's selector. */
 export class TargetPods {
   readonly #target: LogTarget
   readonly #sources: TargetSources
@@ -36,7 +36,7 @@ export class TargetPods {
     readonly key: string
   } | null = null
   #problem: AppErrorBody | null = null
-  /** The single pod, where it may be read and not watched. */
+  /** Set when a single Pod is polled because watching is forbidden. */
   #polled: PodRecord | null = null
   #timer: Timer | null = null
   readonly #closing = new AbortController()
@@ -49,7 +49,7 @@ export class TargetPods {
     else this.#watchOwner(target.ref)
   }
 
-  /** True once all pods that there are were told. */
+  /** True once the initial Pod list has loaded. */
   get isSynced(): boolean {
     return this.#pods?.share.isSynced === true || this.#polled !== null
   }
@@ -59,7 +59,6 @@ export class TargetPods {
     return [...(this.#pods?.share.store.facts.values() ?? [])]
   }
 
-  /** Why pods are not seen. */
   get problems(): readonly AppErrorBody[] {
     const watched = this.#polled === null ? errorOf(this.#pods?.share.phase.get()) : null
     return [this.#problem, watched].filter(problem => problem !== null)
@@ -127,7 +126,7 @@ export class TargetPods {
     }
   }
 
-  /** A single pod may be read by name even where pods may not be watched. */
+  /** Falls back to GET requests for a single Pod when watching is forbidden. */
   #poll(): void {
     const target = this.#target
     if (target.type !== 'object' || !isPod(target.ref) || this.#timer !== null) return
@@ -150,13 +149,13 @@ function isPod({ resource }: ObjectRef): boolean {
   return resource.group === '' && resource.resource === 'pods'
 }
 
-/** The label selector of a workload, a Service or a Job; why there is none, else. */
+/** Returns the label selector of a workload, Service or Job, or an error if it has none. */
 function selectorOf(object: KubeObject): string | AppErrorBody {
   const spec = isMapping(object.spec) ? object.spec : {}
   const { selector } = spec
   if (isMapping(selector)) {
     const isStructured = 'matchLabels' in selector || 'matchExpressions' in selector
-    // Services and replication controllers have the labels themselves.
+    // Services and ReplicationControllers use a plain label map.
     const labels = Object.fromEntries(Object.entries(selector).map(([key, value]) => [key, String(value)]))
     const parsed = labelSelectorOf(isStructured ? selector : { matchLabels: labels })
     if (parsed.ok && parsed.selector.length > 0) return printLabelSelector(parsed.selector)

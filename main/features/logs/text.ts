@@ -3,16 +3,15 @@ import { type PlainLine, plainLine } from '#shared/logs/ansi.ts'
 import { levelOf } from '#shared/logs/levels.ts'
 import { levelCode } from './block.ts'
 
-/** Bytes in which a level is looked for; a JSON line may tell it late. */
+/** Bytes to scan for a log level. In JSON, the level can be far from the start. */
 const levelBytes = 400
 const jsonLevelBytes = 16_384
 const openBrace = 0x7b
 const esc = 0x1b
 
-/** Characters of a line that filters and searches look at. */
+/** Filters and searches ignore the rest of a longer line. */
 export const searchedBytes = 64 * 1024
 
-/** Code of the level that a line tells. */
 export function levelOfBytes(bytes: Uint8Array, prefix: number): number {
   const most = bytes[prefix] === openBrace ? jsonLevelBytes : levelBytes
   const end = Math.min(bytes.length, prefix + most)
@@ -21,19 +20,18 @@ export function levelOfBytes(bytes: Uint8Array, prefix: number): number {
   return levelCode(levelOf(isPlain ? text : plainLine(text, end < bytes.length).text))
 }
 
-/** A line as it is shown, of its first `most` bytes. Bytes that are no UTF-8 become U+FFFD. */
+/** Decodes up to `maxBytes` for display. Invalid UTF-8 becomes U+FFFD. */
 export function shownLine(bytes: Buffer, most: number): PlainLine {
   const isCut = bytes.length > most
   const part = isCut ? bytes.subarray(0, wholeCharacters(bytes, most)) : bytes
   return plainLine(part.toString('utf8'), isCut)
 }
 
-/** Text that filters and searches look at. */
 export function searchedText(bytes: Buffer): string {
   return shownLine(bytes, searchedBytes).text
 }
 
-/** The most bytes up to `most` that do not end within a character. */
+/** Returns the last UTF-8 character boundary at or before `maxBytes`. */
 function wholeCharacters(bytes: Buffer, most: number): number {
   let end = most
   // Continuation bytes are 10xxxxxx; no character has more than three.

@@ -5,9 +5,8 @@ import { longestLine, type StoreSnapshot } from './lineStore.ts'
 import type { LogSession } from './session.ts'
 import { shownLine } from './text.ts'
 
-/** UTF-16 units of what goes to the clipboard, or is shown of one line. */
+/** Limit for copied text and for a single full line, in UTF-16 code units. */
 const longestText = 1024 * 1024
-/** Characters that are written at once. */
 const pieceLength = 256 * 1024
 
 export interface SaveOptions {
@@ -19,11 +18,11 @@ export interface SaveOptions {
 export interface SaveRun {
   readonly slicer: Slicer
   readonly signal: AbortSignal
-  /** Counts up with the lines that were given out. */
+  /** Incremented for each exported line. */
   readonly counting: { lines: number }
 }
 
-/** What is held, line by line, in pieces; what was dropped is said first. Throws once the signal aborts. */
+/** Yields the buffered log in chunks, starting with a note if lines were dropped. Throws on abort. */
 export async function* savedTexts(
   session: LogSession,
   options: SaveOptions,
@@ -54,7 +53,7 @@ export async function* savedTexts(
   yield text
 }
 
-/** Marks go with their blocks: their words are kept for as long as the file is written. */
+/** Copies the marker texts, which could be evicted while the file is being written. */
 function marksOf({ store }: LogSession, { blocks, end }: StoreSnapshot): ReadonlyMap<number, string> {
   const marks = new Map<number, string>()
   for (const block of blocks) {
@@ -95,7 +94,7 @@ function lineText(
   return hasTime ? `${block.time(number)} ${name}${text}` : `${name}${text}`
 }
 
-/** Text of entries for the clipboard; whole lines, as many as there is room for. */
+/** Returns as many whole lines as fit in `maxTextLength`. */
 export function copiedText(session: LogSession, start: number, count: number): string {
   const lines: string[] = []
   let length = 0
@@ -112,7 +111,7 @@ export function copiedText(session: LogSession, start: number, count: number): s
   return lines.join('\n')
 }
 
-/** One line whole. Null when it is not held any more. */
+/** Returns null if the line has been evicted. */
 export function wholeLine({ store }: LogSession, number: number): string | null {
   if (number < store.first || number >= store.end) return null
   const block = store.block(number)

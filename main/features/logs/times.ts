@@ -1,9 +1,9 @@
 const zero = 0x30
 const longestTime = 48
 
-/** When a line was written, by the clock of its node. */
+/** A line's timestamp, from the node's clock. */
 export interface LineTime {
-  /** Bytes of the time and the blank behind it; 0 where the line has none. */
+  /** Length of the timestamp and the space after it, or 0 if the line has none. */
   readonly prefix: number
   /** Whole seconds since the epoch. */
   readonly second: number
@@ -12,13 +12,13 @@ export interface LineTime {
 
 const none: LineTime = { prefix: 0, second: 0, nanosecond: 0 }
 
-/** Reads the times of lines that come one after the other, most of them in the same hour. */
+/** Parses log timestamps. Caches the current hour, which consecutive lines usually share. */
 export class TimeReader {
-  /** Of the last line: bytes `2026-01-02T15` as a number, and the second with which that hour begins. */
+  /** The cached hour as the number YYYYMMDDHH, and its start in epoch seconds. */
   #hourKey = -1
   #hour = 0
 
-  /** RFC 3339 with any number of digits behind the second, as kubelets write it in front of a line. */
+  /** Parses the kubelet's RFC 3339 prefix, with any number of fractional digits. */
   read(bytes: Uint8Array): LineTime {
     if (bytes.length < 21 || bytes[4] !== 0x2d || bytes[10] !== 0x54 || bytes[13] !== 0x3a) return none
     const hourKey = digits(bytes, 0, 4) * 1e6 + digits(bytes, 5, 2) * 1e4 + digits(bytes, 8, 2) * 100
@@ -35,7 +35,7 @@ export class TimeReader {
     this.#hour = Date.UTC(day[0], day[1], day[2], digits(bytes, 11, 2)) / 1000
   }
 
-  /** Fraction and offset, and the blank that ends the time. */
+  /** Parses the fraction, the zone offset and the trailing space. */
   #behind(bytes: Uint8Array, second: number): LineTime {
     let at = 19
     let nanosecond = 0
@@ -53,7 +53,7 @@ export class TimeReader {
       offset = (digits(bytes, at + 1, 2) * 60 + digits(bytes, at + 4, 2)) * (sign === 0x2d ? -60 : 60)
       at += 6
     } else return none
-    // A line that is empty may come without its blank.
+    // An empty line may have no space after the timestamp.
     const isEnded = at === bytes.length || bytes[at] === 0x20
     if (!isEnded || at > longestTime || !Number.isFinite(offset)) return none
     return { prefix: at === bytes.length ? at : at + 1, second: second - offset, nanosecond }
@@ -64,7 +64,7 @@ function isDigit(byte: number | undefined): boolean {
   return byte !== undefined && byte >= zero && byte <= 0x39
 }
 
-/** NaN for what are no digits. */
+/** Returns NaN if any byte is not a digit. */
 function digits(bytes: Uint8Array, from: number, count: number): number {
   let value = 0
   for (let at = from; at < from + count; at++) {

@@ -26,7 +26,7 @@ const viewOf = (more: Partial<LogView> = {}, filter: Partial<LogFilter> = {}): L
 })
 const search = (text: string) => ({ text, isPattern: false, isCaseSensitive: false })
 
-/** Says how often the clock was looked at. */
+/** Counts how often the time budget is checked. */
 class CountingSlicer extends Slicer {
   looks = 0
 
@@ -36,7 +36,7 @@ class CountingSlicer extends Slicer {
   }
 }
 
-/** Has no time at all, and no turn to go on in. */
+/** Pauses immediately and never resumes. */
 class HeldSlicer extends Slicer {
   override isSpent(): boolean {
     return true

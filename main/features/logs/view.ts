@@ -8,7 +8,7 @@ import { type Selection, select } from './selection.ts'
 
 export type ViewPart = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'behind'>
 
-/** What is shown of a store: a window on what the filter lets through, while it is paused as it was. */
+/** A window onto the filtered lines of a store. Pausing freezes its end. */
 export class LinesView {
   readonly #store: LineStore
   readonly #slicer: Slicer
@@ -17,14 +17,14 @@ export class LinesView {
   #view: LogView
   #selection: Selection
   #hits: Hits | null = null
-  /** Place of the window in all that the filter ever let through: as lines make room, it moves along. */
+  /** Window offset, including evicted entries, so that eviction does not scroll the view. */
   #start = 0
   #isGoingOn = false
   #isClosed = false
-  /** Set while paused: entries from this number on are not shown, and how many lines there were. */
+  /** While paused: the first hidden entry number and the total line count at that time. */
   #pausedAt: { readonly number: number; readonly lines: number } | null = null
 
-  /** @throws AppError `invalid` for a pattern that is none */
+  /** @throws AppError `invalid` for an invalid pattern */
   constructor(store: LineStore, view: LogView, slicer: Slicer, changed: () => void) {
     this.#store = store
     this.#slicer = slicer
@@ -36,7 +36,7 @@ export class LinesView {
     this.#place(view)
   }
 
-  /** @throws AppError `invalid` for a pattern that is none: the view stays as it is */
+  /** @throws AppError `invalid` for an invalid pattern, leaving the view unchanged */
   update(view: LogView): void {
     const before = this.#view
     const filter = compileFilter(view.filter)
@@ -51,7 +51,7 @@ export class LinesView {
     this.#place(view)
   }
 
-  /** Lines came. */
+  /** Processes lines added to the store. */
   advance(): void {
     this.#selection.advance()
     this.#hits?.advance()
@@ -83,18 +83,18 @@ export class LinesView {
     }
   }
 
-  /** Numbers of the entries of a stretch, in their order. */
+  /** Returns the entry numbers for a range of filtered rows. */
   stretch(start: number, count: number): readonly number[] {
     const length = Math.max(0, Math.min(count, this.#total - start))
     return Array.from({ length }, (_, index) => this.#selection.at(start + index))
   }
 
-  /** Numbers of all that the filter lets through now. */
+  /** Returns the entry numbers of all filtered rows. */
   all(): readonly number[] {
     return this.stretch(0, this.#total)
   }
 
-  /** @see the contract's `logs.find` */
+  /** Implements `logs.find`. */
   async find(from: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     const total = this.#total
     if (this.#hits === null || total === 0 || from >= total) return null
@@ -111,7 +111,7 @@ export class LinesView {
     this.#hits?.close()
   }
 
-  /** Entries from this number on are not shown. */
+  /** The first entry number hidden by pausing. */
   get #below(): number {
     return this.#pausedAt?.number ?? Number.POSITIVE_INFINITY
   }
@@ -121,7 +121,7 @@ export class LinesView {
     return this.#pausedAt === null ? length : Math.min(length, this.#selection.placeOf(this.#pausedAt.number))
   }
 
-  /** Lets the next frame have what was too much for this one. */
+  /** Requests another frame to finish deferred parsing. */
   async #goOn(): Promise<void> {
     if (this.#isGoingOn) return
     this.#isGoingOn = true
@@ -150,7 +150,6 @@ export class LinesView {
   }
 }
 
-/** Lines held by level. */
 export function levelCounts(store: LineStore): PodLogFrame['levels'] {
   const counts: Partial<Record<LogLevelName | 'none', number>> = {}
   for (const [index, name] of (['none', ...logLevels] as const).entries()) {

@@ -8,15 +8,14 @@ export interface SourcePlace {
   readonly container: string
 }
 
-/** What became of a request for a log. */
 export type Refusal =
-  /** It may be had later, without anybody doing anything. */
+  /** A transient error. */
   | { readonly type: 'later'; readonly error: AppErrorBody }
-  /** The container has not begun. */
+  /** The container has not started. */
   | { readonly type: 'waiting'; readonly error: AppErrorBody }
   | { readonly type: 'never'; readonly error: AppErrorBody }
 
-/** Sorts what a server answers to a request for a log, in words that say what to do. */
+/** Decides whether a failed log request can be retried, and clarifies its message. */
 export function refusalOf(error: AppErrorBody, place: SourcePlace): Refusal {
   const { message, kind } = error
   if (/waiting to start|no logs yet/.test(message))
@@ -34,7 +33,6 @@ function waitingFor(error: AppErrorBody, place: SourcePlace): AppErrorBody {
   return waitingError(place, why, error)
 }
 
-/** A container that has not begun, as the server would say it. */
 export function waitingError(
   place: SourcePlace,
   why: string,
@@ -67,13 +65,13 @@ function kubeletFault(error: AppErrorBody, { pod }: SourcePlace): AppErrorBody {
 }
 
 /**
- * What a kubelet or a container runtime writes in place of a log, with status 200. Source: kubernetes,
+ * Errors that a kubelet or runtime sends as the log body with status 200. Source: kubernetes,
  * pkg/kubelet/kuberuntime and kubelet_pods.go.
  */
 const inPlaceOfLog =
   /^(?:unable to retrieve container logs for |failed to try resolving symlinks in path |failed to open log file |failed to watch |rpc error: code = |Error response from daemon: |failed to create fsnotify watcher)/
 
-/** In a sentence what a line says that is no line of the container; null for all others. */
+/** Returns a message if the line is a kubelet error rather than container output. */
 export function troubleText(line: string, { pod, container }: SourcePlace): string | null {
   if (!inPlaceOfLog.test(line)) return null
   const said = line.slice(0, 300)
@@ -82,14 +80,13 @@ export function troubleText(line: string, { pod, container }: SourcePlace): stri
   return `The log of container ${container} in Pod ${pod} was removed or rotated on the node. Kubelet message: ${said}`
 }
 
-/** How a run ended, in a part of a sentence. */
 export function endWords(end: RunEnd | null): string {
   if (end === null) return 'exited'
   const reason = end.reason === '' || end.reason === 'Error' ? '' : ` (${end.reason})`
   return end.exitCode === 0 ? `exited${reason}` : `exited with code ${end.exitCode}${reason}`
 }
 
-/** @param unseen runs that began and ended while nobody could read */
+/** @param missedRuns runs that started and ended while the connection was down */
 export function restartText({ container }: SourcePlace, end: RunEnd | null, unseen: number): string {
   const told = `Container ${container} ${endWords(end)} and restarted.`
   if (unseen <= 0) return told

@@ -6,7 +6,7 @@ import type { TerminalTarget } from '#shared/ipc/index.ts'
 import type { ApiOf, Connected, Origin, Size } from './origin.ts'
 import { containerOf, exitCodeOf, type Pod, readPod, restartsOf, runningContainer } from './pod.ts'
 
-/** The process that a container runs by itself. */
+/** Connects to the container's main process, like `kubectl attach`. */
 export function attachOrigin(
   apiOf: ApiOf,
   context: string,
@@ -23,7 +23,7 @@ export function attachOrigin(
   }
 }
 
-/** Attaches as the container was made: with a terminal and with input, or without. */
+/** Attaches using the container's `tty` and `stdin` settings. */
 export async function attachTo(
   api: ApiClient,
   pod: Pod,
@@ -35,7 +35,7 @@ export async function attachTo(
   const place = { namespace: pod.metadata.namespace, pod: pod.metadata.name, container: name }
   const process = await attach(api.session, { ...place, hasInput, isTty }, signal)
   if (isTty) {
-    // A change of size makes what fills the screen draw itself anew: it drew for somebody else, or for nobody.
+    // Resizing forces a full-screen program to redraw for the new client.
     process.resize(columns + 1, rows)
     process.resize(columns, rows)
   }
@@ -46,11 +46,11 @@ export async function attachTo(
   }
 }
 
-/** Kubelets report every few seconds at most. */
+/** Kubelets can take a few seconds to report a status change. */
 const reportMillis = 5000
 const pauseMillis = 250
 
-/** The end of an attached process comes without its exit code: the pod has it a little later. */
+/** Attach does not return an exit code, so poll the Pod's status for it. */
 async function askExitCode(
   api: ApiClient,
   { metadata: { namespace, name: pod } }: Pod,

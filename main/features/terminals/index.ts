@@ -1,7 +1,7 @@
 /**
- * Terminals: shells, attached processes, debug containers and pods. Each lives in main under an id,
- * with the last of its output, whatever the page does; what debugging writes is planned by a dry run
- * and written once the user agreed.
+ * Terminals for shells, attached processes and debug containers or Pods. They live in the main process with
+ * their recent output, independent of the page. Debug changes are previewed with a dry run and applied after
+ * the user confirms.
  */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
@@ -29,7 +29,7 @@ export interface Terminals {
 
 export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): Terminals {
   const registry = new Registry({ clock, onBug })
-  /** Of a context in which something may run. @throws AppError */
+  /** @throws AppError if the context is not open or is read-only */
   const writable = (context: ContextId, purpose: string): ApiClient => {
     const api = contexts.get(context)
     if (api.session.isProtected) throw new AppError({ ...protectedContext(purpose).body, context })

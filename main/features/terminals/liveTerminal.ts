@@ -10,24 +10,22 @@ interface LiveTerminalOptions {
   readonly origin: Origin
   readonly size: Size
   readonly clock: Clock
-  /** Told of every change of `terminal`. */
+  /** Called whenever `terminal` changes. */
   readonly changed: () => void
   readonly onBug: (error: unknown) => void
 }
 
-/** Bytes of output that are kept. */
 const keptOutput = 1024 * 1024
-/** Bytes of input that may wait for the process. */
 const mostInput = 16 * 1024 * 1024
 
-/** One terminal: a process of a container, or one that is over and may be followed by another. */
+/** A terminal session. After its process exits, it may be reopened with a new one. */
 export class LiveTerminal {
   readonly output: OutputRing
   readonly #options: LiveTerminalOptions
   #terminal: Terminal
   #size: Size
   #ending = new AbortController()
-  /** The process of the present connection, once it is there. */
+  /** Resolves once the current connection is open. */
   #process = Promise.withResolvers<RemoteProcess>()
   #input: Promise<void> = Promise.resolve()
   #waiting = 0
@@ -55,7 +53,10 @@ export class LiveTerminal {
     return this.#terminal.phase !== 'connecting' && this.#terminal.phase !== 'open'
   }
 
-  /** Resolves when the bytes were handed to the connection, after those of earlier calls. @throws AppError */
+  /**
+   * Sends bytes in call order and resolves once they are passed to the connection.
+   * @throws AppError
+   */
   async write(bytes: Uint8Array): Promise<void> {
     this.#requireLife()
     if (this.#waiting + bytes.byteLength > mostInput)
@@ -86,7 +87,7 @@ export class LiveTerminal {
       void this.#process.promise.then(process => process.resize(size.columns, size.rows))
   }
 
-  /** @throws AppError while the process runs, and where it cannot be followed by another */
+  /** @throws AppError if the terminal is still open or cannot be reopened */
   reopen(size: Size): void {
     if (!this.isOver) throw this.#refusal('StillOpen', 'This terminal is still open.')
     if (!this.#terminal.canReopen)
@@ -102,7 +103,7 @@ export class LiveTerminal {
     this.#connect()
   }
 
-  /** What stays in the cluster after it; empty for nothing. */
+  /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
   setLeftBehind(leftBehind: string): void {
     const { leftBehind: _before, ...rest } = this.#terminal
     this.#set(leftBehind === '' ? rest : { ...rest, leftBehind })
@@ -114,7 +115,7 @@ export class LiveTerminal {
   }
 
   #connect(): void {
-    // Nobody may wait for it.
+    // Avoid an unhandled rejection if nothing awaits the process.
     this.#process.promise.catch(() => undefined)
     this.#run(this.#ending.signal).catch(this.#options.onBug)
   }

@@ -4,7 +4,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Terminal } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Of an open context. @throws AppError `notOpen` */
+/** @throws AppError `notOpen` if the context is closed */
 export type ApiOf = () => ApiClient
 
 export interface Size {
@@ -12,28 +12,27 @@ export interface Size {
   readonly rows: number
 }
 
-/** A process with what is known of it once it is there. */
 export interface Connected {
   readonly process: RemoteProcess
   readonly container: string
-  /** Empty for the container's own process. */
+  /** Empty when attached to the container's main process. */
   readonly command: readonly string[]
   readonly isTty: boolean
-  /** Asks for the exit code of a process whose connection does not tell it; null where nobody does. */
+  /** Set if the connection does not report an exit code. Resolves with null if it is unavailable. */
   readonly askExitCode?: () => Promise<number | null>
 }
 
-/** Where a terminal comes from, and how it is connected: at first, and whenever it is reopened. */
+/** Describes a terminal's target and connects to it, initially and on each reopen. */
 export interface Origin extends Pick<Terminal, 'kind' | 'namespace' | 'pod' | 'node'> {
   readonly context: ContextId
-  /** As far as it is known before it is connected. */
+  /** Initial values, which the connection can override. */
   readonly container: string
   readonly command: readonly string[]
   readonly isTty: boolean
-  /** Whether it makes sense to connect again. @param why it is over; null: the process ended by itself */
+  /** @param error why the terminal ended, or null if the process exited */
   readonly mayReopen: (why: AppErrorBody | null) => boolean
   /**
-   * @param report says in a sentence what is waited for
+   * @param report receives progress messages
    * @throws AppError
    */
   connect(size: Size, report: (progress: string) => void, signal: AbortSignal): Promise<Connected>

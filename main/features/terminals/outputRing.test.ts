@@ -13,7 +13,6 @@ function ring(): OutputRing {
   return new OutputRing(systemClock, capacity)
 }
 
-/** Takes until nothing is left. */
 function drain(reader: OpenState<unknown, TerminalOutput>): { bytes: Buffer; from: number; skipped: number } {
   const parts: Uint8Array[] = []
   let [from, skipped] = [-1, 0]

@@ -2,35 +2,33 @@ import type { Clock } from '#shared/async/index.ts'
 import type { OpenState, TerminalOutput } from '#shared/ipc/index.ts'
 
 const firstCapacity = 64 * 1024
-/** Bytes of one value of the stream. */
 const mostAtOnce = 64 * 1024
-/** The same for a reader that comes seldom, as one out of sight does: it need not slow the process down. */
+/** Infrequent readers, such as hidden pages, get larger chunks so they do not slow the process. */
 const mostAtOnceSeldom = 512 * 1024
 const seldomMillis = 500
-/** A reader that took nothing for so long keeps the process waiting no more: its page may be frozen. */
+/** A reader that is idle for this long stops blocking the process, since its page may be frozen. */
 const patienceMillis = 5000
 
 interface Reader {
-  /** Offset of the next byte that it wants. */
   at: number
-  /** By the clock's `elapsed`. */
+  /** A value of `clock.elapsed()`. */
   tookAt: number
   wasOver: boolean
   readonly notify: () => void
 }
 
-/** The last output of a terminal, with the offsets of what was ever put out. */
+/** A ring buffer of recent terminal output, addressed by absolute stream offsets. */
 export class OutputRing {
   readonly #clock: Clock
   readonly #capacity: number
   readonly #readers = new Set<Reader>()
   #buffer: Buffer = Buffer.alloc(0)
-  /** Bytes ever put out. */
+  /** Total bytes written. */
   #end = 0
   #isOver = false
   #moved = Promise.withResolvers<void>()
 
-  /** @param capacity bytes that are kept */
+  /** @param capacity in bytes */
   constructor(clock: Clock, capacity: number) {
     this.#clock = clock
     this.#capacity = capacity
@@ -40,12 +38,12 @@ export class OutputRing {
     return this.#end
   }
 
-  /** Offset of the oldest byte that is kept. */
+  /** Offset of the oldest buffered byte. */
   get #start(): number {
     return Math.max(0, this.#end - this.#buffer.byteLength)
   }
 
-  /** Waits while a reader would lose what it has not had; without readers what is oldest gives way. */
+  /** Overwrites the oldest bytes, first waiting for active readers to consume them. */
   async push(bytes: Uint8Array): Promise<void> {
     const largest = Math.min(mostAtOnce, this.#capacity)
     for (let at = 0; at < bytes.byteLength; at += largest) {
@@ -55,20 +53,20 @@ export class OutputRing {
     }
   }
 
-  /** Says to readers whether more will come. */
+  /** Notifies readers that the output has ended or resumed. */
   setOver(isOver: boolean): void {
     this.#isOver = isOver
     this.#tell()
   }
 
-  /** Lets nobody wait any more. */
+  /** Removes all readers and unblocks writers. */
   close(): void {
     this.#readers.clear()
     this.#isOver = true
     this.#tellMoved()
   }
 
-  /** @param from offset of the first byte that is wanted */
+  /** @param from offset of the first byte to read */
   read(from: number, notify: () => void): OpenState<unknown, TerminalOutput> {
     const reader: Reader = {
       at: Math.min(from, this.#end),
@@ -117,7 +115,7 @@ export class OutputRing {
     timer.cancel()
   }
 
-  /** Wakes every writer: output and errors of a process without terminal come from two. */
+  /** Without a TTY, stdout and stderr are separate writers. */
   #tellMoved(): void {
     this.#moved.resolve()
     this.#moved = Promise.withResolvers()
@@ -134,7 +132,7 @@ export class OutputRing {
     this.#tell()
   }
 
-  /** Most terminals put out little, so the buffer grows with what comes. */
+  /** Grow on demand, because most terminals produce little output. */
   #makeRoomFor(more: number): void {
     const wanted = this.#end + more
     const size = this.#buffer.byteLength
@@ -142,7 +140,7 @@ export class OutputRing {
     let larger = Math.max(size, firstCapacity)
     while (larger < wanted && larger < this.#capacity) larger *= 2
     const buffer = Buffer.alloc(Math.min(larger, this.#capacity))
-    // Nothing was given up yet: the old buffer holds all there is, from its beginning.
+    // The buffer has not wrapped yet, so a plain copy preserves offsets.
     this.#buffer.copy(buffer)
     this.#buffer = buffer
   }

@@ -1,14 +1,13 @@
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 
-/** A process whose first output was looked at, and is still to be read. */
 export interface Peeked {
-  /** Null where there was none before it ended. */
+  /** The first output chunk, or null if the process ended without output. */
   readonly first: Uint8Array | null
-  /** The process with another beginning of its output. */
+  /** Returns the process with `first` in place of the chunk that was read. */
   from(first: Uint8Array): RemoteProcess
 }
 
-/** Waits for the first output of a process, or its end. */
+/** Waits for the first output chunk or the end of the output. */
 export async function peek(process: RemoteProcess): Promise<Peeked> {
   const chunks = process.output[Symbol.asyncIterator]()
   const { done, value } = await chunks.next()

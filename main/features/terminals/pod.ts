@@ -47,7 +47,7 @@ const podForm = z.object({
     }),
 })
 
-/** What terminals need of a pod. */
+/** The Pod fields that terminals use. */
 export type Pod = z.infer<typeof podForm>
 type Container = z.infer<typeof container>
 type ContainerStatus = z.infer<typeof containerStatus>
@@ -85,7 +85,7 @@ export async function readPod({ session }: ApiClient, place: PodPlace, signal: A
   return pod
 }
 
-/** The same, or null for who may not read pods: running a command is another right. */
+/** Returns null if reading Pods is forbidden. Exec is a separate permission and may still be allowed. */
 export async function readPodIfAllowed(
   api: ApiClient,
   place: PodPlace,
@@ -103,8 +103,8 @@ export async function readPodIfAllowed(
 const defaultContainer = 'kubectl.kubernetes.io/default-container'
 
 /**
- * The container that is meant: the one that is named, else that of the annotation, else the first.
- * @throws AppError `gone` where the pod has none of that name
+ * Returns the requested container. An empty name selects the annotated default, or else the first.
+ * @throws AppError `gone` if the container does not exist
  */
 export function containerOf(pod: Pod, named: string): Container {
   const { containers, initContainers, ephemeralContainers } = pod.spec
@@ -126,7 +126,7 @@ export function restartsOf(pod: Pod, name: string): number {
   return statusOf(pod, name)?.restartCount ?? 0
 }
 
-/** Exit code of the run of a container that was its `restarts`th; null while it runs, and where nobody told. */
+/** Returns the exit code of the run with the given restart count, or null if it is not known yet. */
 export function exitCodeOf(pod: Pod, name: string, restarts: number): number | null {
   const status = statusOf(pod, name)
   if (status === undefined) return null
@@ -140,7 +140,7 @@ function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
   return all.find(found => found.name === name)
 }
 
-/** Why nothing can be run in a container now; null where it runs. */
+/** Returns null if the container is running. */
 export function whyNotRunning(pod: Pod, name: string): AppErrorBody | null {
   const { running, waiting, terminated } = stateOf(pod, name)
   if (running !== undefined) return null
@@ -155,7 +155,6 @@ export function whyNotRunning(pod: Pod, name: string): AppErrorBody | null {
   return { ...body, message: `${who} is not running yet.${phase}` }
 }
 
-/** What a container waits for, with what the node says of it beside. */
 export function waitingInWords(
   who: string,
   { reason, message }: { readonly reason: string; readonly message: string },
@@ -167,12 +166,11 @@ export function waitingInWords(
 const nodes = { group: '', version: 'v1', resource: 'nodes' }
 const osLabel = 'kubernetes.io/os'
 
-/** Whether the pod itself says that it is one of Windows. */
 export function saysWindows({ spec }: Pod): boolean {
   return spec.os.name === 'windows' || spec.nodeSelector[osLabel] === 'windows'
 }
 
-/** Whether its node is one of Windows; false where that cannot be read. */
+/** Returns false if the Node cannot be read. */
 export async function isOnWindows(
   { session }: ApiClient,
   { spec }: Pod,
@@ -195,7 +193,7 @@ export async function isOnWindows(
   }
 }
 
-/** @throws AppError `gone` in words where nothing can be run in it now */
+/** @throws AppError `gone` if the container is missing or not running */
 export function runningContainer(pod: Pod, named: string): string {
   const { name } = containerOf(pod, named)
   const why = whyNotRunning(pod, name)

@@ -10,10 +10,10 @@ interface RegistryOptions {
   readonly onBug: (error: unknown) => void
 }
 
-/** Each keeps up to 1 MB of output, and a connection. */
+/** Each terminal uses a connection and buffers up to 1 MB of output. */
 const mostTerminals = 50
 
-/** The terminals there are, whoever looks at them. */
+/** Tracks all terminals, whether or not a page is showing them. */
 export class Registry {
   readonly list = new Observable<TerminalList>({ terminals: [], left: [] })
   readonly #options: RegistryOptions
@@ -26,8 +26,8 @@ export class Registry {
   }
 
   /**
-   * Keeps room for a terminal until the result is called.
-   * @throws AppError `invalid` where there are too many
+   * Reserves a terminal slot and returns a function that releases it.
+   * @throws AppError `invalid` if the limit is reached
    */
   reserve(): () => void {
     this.#requireRoom()
@@ -79,7 +79,7 @@ export class Registry {
     this.#changed()
   }
 
-  /** Takes over which pods were left, also those that a terminal stands for. */
+  /** Leftover debug Pods are listed only after their terminal is closed. */
   setLeft(left: readonly LeftPod[]): void {
     this.#left = left
     this.#changed()

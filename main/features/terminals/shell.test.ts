@@ -16,7 +16,7 @@ describe.skipIf(process.platform === 'win32')('the best shell is found by one co
     { there: [], best: 'sh' },
   ])('of sh, $there: $best', ({ there, best }) => {
     const path = mkdtempSync(join(folder, 'path-'))
-    // Each says who it is; sh is the one of this machine, which has to find them.
+    // The fake shells print their names. The real sh runs the launcher.
     for (const name of there)
       writeFileSync(join(path, name), `#!/bin/sh\necho ran ${name}\n`, { mode: 0o755 })
     symlinkSync('/bin/sh', join(path, 'sh'))

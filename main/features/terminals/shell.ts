@@ -1,34 +1,34 @@
-/** Shells of Linux, best first. */
+/** In order of preference. */
 const linuxShells = ['bash', 'ash', 'sh']
 
-/** What a terminal puts out before anything else, to say which shell it is: xterm shows nothing of it. */
+/** An OSC sequence that the launcher prints to identify the shell. xterm does not display it. */
 const mark = /^\u001b\]7777;([a-z]+)\u0007/
 
 /**
- * Commands that begin a shell, best first: the next is tried where one is not there.
- * @param isTty where false, nothing is put out but what the shell does
+ * Returns the commands to try, in order, to start a shell.
+ * @param isTty if false, the marker is omitted so that the output is only the shell's
  */
 export function shellAttempts(isWindows: boolean, isTty: boolean): readonly (readonly string[])[] {
   if (isWindows) return [['powershell'], ['cmd']]
-  // One command finds and runs the best shell. What it takes is in every POSIX shell.
+  // Finds and runs the preferred shell in one exec, using only POSIX features.
   const find = `for s in ${linuxShells.join(' ')}; do command -v $s >/dev/null 2>&1 && break; done`
   const say = isTty ? `; export TERM=xterm-256color; printf '\\033]7777;%s\\007' $s` : ''
   return [['sh', '-c', `${find}${say}; exec $s`], ['bash'], ['ash'], ['/busybox/sh']]
 }
 
-/** Words for what was looked for. */
+/** The shell names for error messages. */
 export function shellNames(isWindows: boolean): string {
   return isWindows ? 'powershell, cmd' : linuxShells.join(', ')
 }
 
-/** The shell that its first output names, and the output without that. */
+/** Extracts the shell's name from the first output and strips the marker. */
 export function readMark(output: Uint8Array): { readonly shell: string | null; readonly rest: Uint8Array } {
   const head = Buffer.from(output.buffer, output.byteOffset, Math.min(output.byteLength, 64))
   const [whole = '', shell = null] = mark.exec(head.toString('latin1')) ?? []
   return { shell, rest: output.subarray(whole.length) }
 }
 
-/** Exit codes of runtimes and shells that find no such program, or cannot run it. */
+/** 126 means "not executable" and 127 means "command not found". */
 export function isNotFoundCode(code: number): boolean {
   return code === 126 || code === 127
 }

@@ -8,7 +8,7 @@ import { peek } from './peeked.ts'
 import { isOnWindows, type Pod, readPodIfAllowed, runningContainer, saysWindows } from './pod.ts'
 import { isNotFoundCode, readMark, shellAttempts, shellNames } from './shell.ts'
 
-/** A shell, or the command that the user wrote, in a running container. */
+/** Runs a shell or the user's command in a container, like `kubectl exec`. */
 export function shellOrigin(
   apiOf: ApiOf,
   context: string,
@@ -45,7 +45,7 @@ export function shellOrigin(
 
 interface Search {
   readonly api: ApiClient
-  /** Null where it may not be read. */
+  /** Null if reading the Pod is forbidden. */
   readonly pod: Pod | null
   readonly container: string
   readonly name: string
@@ -54,7 +54,10 @@ interface Search {
   readonly signal: AbortSignal
 }
 
-/** The best shell that the container has. @throws AppError `gone`, reason `NoShell` */
+/**
+ * Starts the first available shell.
+ * @throws AppError `gone`, reason `NoShell`
+ */
 async function firstShell(search: Search): Promise<Connected> {
   const { api, pod, signal } = search
   const isWindows = pod !== null && saysWindows(pod)
@@ -74,14 +77,14 @@ async function tryAll(search: Search, isWindows: boolean): Promise<Connected | n
   return null
 }
 
-/** Null where there is no such program in the container. */
+/** Returns null if the program does not exist in the container. */
 async function tryOne(
   { container, isTty, run }: Search,
   words: readonly string[],
 ): Promise<Connected | null> {
   try {
     const process = await run(words)
-    // Without a terminal a shell says nothing until it is asked.
+    // Without a TTY, a shell prints nothing until it receives input.
     if (!isTty) return { process, container, command: words, isTty }
     const { first, from } = await peek(process)
     if (first === null && isNotFoundCode((await process.exit).code)) return null

@@ -1,8 +1,8 @@
 /**
- * Copies of files between this machine and containers, as `tar` through `exec`, and listings of a container's
- * folders. Content streams in bounded memory; a copy appears under its name when it is whole. What comes out
- * of a container may be hostile, so each entry that leads out of the destination is refused by name. Copies
- * outlive the page that started them and end with their context.
+ * Lists container folders and copies files to and from containers, using `tar` over `exec`. Content is
+ * streamed to a temporary location and renamed when complete. Archives from a container are untrusted, so
+ * entries that escape the destination are skipped and reported. Transfers outlive the page that started them
+ * and stop when their context closes.
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
@@ -19,13 +19,12 @@ export interface TransfersOptions {
   readonly clock: Clock
   readonly onBug: (error: unknown) => void
   readonly entryOf: (context: ContextId) => ContextEntry | null
-  /** What a path of this machine means, and where no copy writes. */
   readonly places: LocalPlaces
 }
 
 export interface Transfers {
   readonly handlers: HandlersOf<'transfers'>
-  /** Cancels what is under way; resolves when this machine is as it was. */
+  /** Cancels running transfers and waits for their local cleanup. */
   close(): Promise<void>
 }
 

@@ -3,7 +3,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Refuses what takes a running container where there is none, or where nothing may run. @throws AppError */
+/** @throws AppError if the context is a snapshot, the sample cluster or read-only */
 export function refuseTransfers(entry: ContextEntry | null, context: ContextId): void {
   const why = entry === null ? null : whyNot(entry)
   if (why === null) return
@@ -21,7 +21,10 @@ function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string
     : null
 }
 
-/** A path in a container, without what leads back and forth. @throws AppError `invalid` for a relative one */
+/**
+ * Normalizes a path and removes any trailing slash.
+ * @throws AppError `invalid` if the path is relative
+ */
 export function containerPath(written: string): string {
   if (written.startsWith('/') && !written.includes('\0')) {
     const normal = posix.normalize(written)

@@ -17,13 +17,13 @@ export interface RegistryOptions {
   readonly onBug: (error: unknown) => void
 }
 
-/** More at once only take each other's time. */
+/** More concurrent transfers would only slow each other down. */
 const mostRunning = 8
 const mostKept = 100
-/** A disk that does not answer keeps nobody from closing the program. */
+/** An unresponsive disk must not block shutdown. */
 const longestClosingMillis = 2000
 
-/** The copies of this run, the newest first. They go on whatever the page does. */
+/** Tracks transfers, newest first. They keep running when the page changes. */
 export class TransferRegistry {
   readonly list = new Observable<{ readonly transfers: readonly Transfer[] }>({ transfers: [] })
   readonly #options: RegistryOptions
@@ -33,7 +33,7 @@ export class TransferRegistry {
     this.#options = options
   }
 
-  /** @throws AppError `invalid` for a path that is not absolute, or when too many are under way */
+  /** @throws AppError if a path is not absolute or too many transfers are running */
   start(session: ClusterSession, wish: Wish): { readonly id: string } {
     const { clock, places, onBug } = this.#options
     const { context, namespace, pod, container, direction, mayOverwrite } = wish
@@ -73,7 +73,7 @@ export class TransferRegistry {
     this.#find(id).cancel()
   }
 
-  /** @throws AppError `gone`, or `invalid` for one that is under way */
+  /** @throws AppError `gone`, or `invalid` if the transfer is still running */
   forget(id: string): void {
     if (this.#find(id).state.phase === 'running')
       throw new AppError({ kind: 'invalid', message: 'This transfer is in progress. Cancel it first.' })
@@ -81,7 +81,7 @@ export class TransferRegistry {
     this.#refresh()
   }
 
-  /** Resolves when what was half made is gone, or after a while without that. */
+  /** Cancels all transfers and waits up to `closeTimeoutMs` for their cleanup. */
   async close(): Promise<void> {
     const all = [...this.#transfers.values()]
     for (const transfer of all) transfer.cancel('Gatehouse was closed.')
@@ -110,7 +110,7 @@ export class TransferRegistry {
   }
 }
 
-/** A slash at the end says that it must be a folder. */
+/** Keeps a trailing slash, which requires the destination to be a folder. */
 function containerDestination(written: string): string {
   const normal = containerPath(written)
   return written.endsWith('/') && normal !== '/' ? `${normal}/` : normal

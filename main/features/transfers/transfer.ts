@@ -20,7 +20,7 @@ export type TransferStart = Omit<
 export interface TransferOptions {
   readonly clock: Clock
   readonly session: ClusterSession
-  /** Copies; ends when the signal says so. */
+  /** Performs the copy. Must stop when the signal aborts. */
   readonly work: (given: Pick<Copy, 'signal' | 'progress'>) => Promise<void>
   readonly onChange: () => void
   readonly onBug: (error: unknown) => void
@@ -28,12 +28,11 @@ export interface TransferOptions {
 
 const mostRefused = 200
 const longestText = 1000
-/** How often a copy under way is told of. */
 const tickMillis = 250
-/** The rate is that of the last seconds: who looks at it wants to see a stand-still. */
+/** A short window, so that a stall shows quickly in the rate. */
 const rateMillis = 3000
 
-/** One copy, and what is told of it. */
+/** Runs one transfer and publishes its progress. */
 export class RunningTransfer {
   readonly done: Promise<void>
   readonly #options: TransferOptions

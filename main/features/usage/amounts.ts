@@ -1,13 +1,13 @@
 import { quantityNumber } from '#shared/kube/index.ts'
 import { type Amounts, milliValue } from '#shared/quantity/resourceList.ts'
 
-/** Thousandths of a core in a quantity such as `250m` or `12345678n`, exact to a nanocore; null for other text. */
+/** Parses a quantity such as `250m` or `12345678n`, with nanocore precision. Null if invalid. */
 export function milliCores(quantity: unknown): number | null {
   const cores = numberIn(quantity)
   return cores === null ? null : Math.round(cores * 1e9) / 1e6
 }
 
-/** Bytes, or a plain number, in a quantity; null for other text. */
+/** Parses a byte or count quantity, rounding up. Null if invalid. */
 export function wholeUnits(quantity: unknown): number | null {
   const units = numberIn(quantity)
   return units === null ? null : Math.ceil(units)
@@ -18,7 +18,7 @@ function numberIn(quantity: unknown): number | null {
   return typeof quantity === 'string' ? quantityNumber(quantity) : null
 }
 
-/** CPU in thousandths of a core and memory in bytes; null where it is not set. */
+/** CPU in millicores and memory in bytes. Null means unset. */
 export interface Pair {
   readonly cpu: number | null
   readonly memory: number | null
@@ -35,7 +35,7 @@ export function pairOf(amounts: Amounts): Pair {
   }
 }
 
-/** A sum to which what is not known adds nothing. */
+/** Returns null only if both values are null. */
 export function plus(a: number | null, b: number | null): number | null {
   if (a === null) return b
   return b === null ? a : a + b

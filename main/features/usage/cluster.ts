@@ -7,10 +7,10 @@ import { count, emptyTally, figuresOf, nodeUsageOf, podUsageOf, type Tally } fro
 const mostNodes = 5000
 const mostNamespaces = 5000
 const mostIncomplete = 500
-/** Changes are gathered for this long, in milliseconds: every pod of the cluster is summed up anew. */
+/** Each update recomputes the totals over all Pods in the cluster. */
 const gatherFor = 2000
 
-/** What nodes and namespaces ask for, may use and use, live. */
+/** Streams the requests, limits and usage of all nodes and namespaces. */
 export function clusterUsage(setup: UsageSetup): ComputedState<ClusterUsage> {
   const { api, watches, clock, feed, notify } = setup
   const changed = (): void => state.changed()
@@ -81,7 +81,7 @@ function summed(pods: readonly PodFact[], { feed }: UsageSetup) {
   return { byNode, byNamespace, incomplete }
 }
 
-/** A limit of CPU is often left out on purpose; without the others a pod is the first to go. */
+/** CPU limits are often omitted on purpose. A Pod missing the others is evicted first. */
 function lacksWhatMatters({ missing }: PodFact): boolean {
   return missing.some(word => word !== 'cpu limit')
 }
@@ -105,7 +105,7 @@ function namespacesOf(
 
 const order: readonly MetricsState['state'][] = ['failing', 'denied', 'loading', 'absent', 'live']
 
-/** Of two answers the one that has more to be said of. */
+/** Returns the state that most needs the user's attention. */
 export function worse(states: readonly MetricsState[]): MetricsState {
   const sorted = [...states].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state))
   const [first] = sorted

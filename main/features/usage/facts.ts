@@ -6,7 +6,7 @@ import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { isPodLevelResource, podSum } from '#shared/quantity/podResources.ts'
 import { milliCores, type Pair, pairOf, wholeUnits } from './amounts.ts'
 
-/** What is kept of a pod: what it asks for as the scheduler counts it. */
+/** A Pod's requests and limits, computed as the scheduler does. */
 export interface PodFact {
   readonly namespace: string
   readonly name: string
@@ -16,7 +16,7 @@ export interface PodFact {
   readonly created: number
   readonly requests: Pair
   readonly limits: Pair
-  /** `cpu request`, `memory limit`, …: what some container lacks and the pod as a whole does not say either. */
+  /** Values such as `cpu request` that a container omits and the Pod level does not set. */
   readonly missing: readonly string[]
 }
 
@@ -27,7 +27,7 @@ interface PartFact {
   readonly limits: Pair
 }
 
-/** The same with its containers, for pages of single objects. */
+/** Adds per-container values, for object detail pages. */
 export interface PodDetail extends PodFact {
   readonly parts: readonly PartFact[]
 }
@@ -45,10 +45,10 @@ export interface QuotaFact {
 }
 
 type PodObject = Parameters<typeof podSum>[0]
-/** As the scheduler has it: what the kubelet gave counts where it is more. */
+/** Like the scheduler, use the resources in the status if they exceed the spec. */
 const asScheduled = { podLevel: isPodLevelResource, withStatus: true, withOverhead: true }
 
-/** Null for a pod that has ended: it holds nothing any more. */
+/** Returns null for a finished Pod, which no longer reserves resources. */
 function readPod({ namespace, name, created, object }: Received): PodFact | null {
   const phase = textAt(object, 'status', 'phase')
   if (object === null || phase === 'Succeeded' || phase === 'Failed') return null
@@ -72,7 +72,7 @@ const asked = [
   { word: 'memory limit', path: ['limits', 'memory'] },
 ] as const
 
-/** Few different lists occur: each is held once. */
+/** There are few distinct lists, so share them to save memory. */
 const lists = new Map<string, readonly string[]>()
 
 function missingOf(pod: unknown): readonly string[] {
@@ -142,7 +142,7 @@ function readQuota({ namespace, name, object }: Received): QuotaFact | null {
   return lines.length === 0 ? null : { namespace, lines }
 }
 
-// One of each for the process, so that all who follow a kind share its stream.
+// Module-level, so that all consumers of a kind share one watch.
 export const podFacts = factStores('objects', readPod)
 export const podDetails = factStores('objects', readPodDetail)
 export const nodeFacts = factStores('objects', readNode)

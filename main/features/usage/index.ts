@@ -1,8 +1,7 @@
 /**
- * What pods, nodes and namespaces use, ask for and may use. Use comes from `metrics.k8s.io`, polled
- * only while somebody looks, by one poll for a context, and kept for an hour; requests and limits are
- * summed as the scheduler counts them. Longer histories come from a Prometheus behind the server, where
- * there is one and the user agreed that it is asked.
+ * Usage, requests and limits of Pods, nodes and namespaces. Usage is polled from `metrics.k8s.io` once per
+ * context while there are subscribers, and kept for an hour. Requests and limits are summed as the scheduler
+ * does. Longer history comes from an in-cluster Prometheus, if the user enables it.
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
@@ -20,7 +19,7 @@ import { RowsState, type UsageSetup } from './rows.ts'
 
 interface Usage {
   readonly handlers: HandlersOf<'usage'>
-  /** Numbers by which a list may be ordered; null for columns that are none of these. */
+  /** Watches a usage column so that a table can sort by it. Returns null for other columns. */
   follow(
     context: ContextId,
     resource: Resource,
@@ -30,7 +29,7 @@ interface Usage {
   ): FollowedNumbers | null
 }
 
-/** All it holds of a context ends with the session. */
+/** A context's data is released when its session closes. */
 export function createUsage(options: {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>

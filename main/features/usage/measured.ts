@@ -8,13 +8,13 @@ interface MeasuredPart {
   beat: number
 }
 
-/** What was measured of one pod or node. */
+/** The usage history of one Pod or node. */
 export class Measured {
   readonly parts = new Map<string, MeasuredPart>()
-  /** The beat at which it was last there. */
+  /** The last poll that included this object. */
   beat = -1
 
-  /** Takes usages by the name of the part: a container, or '' for a node. */
+  /** @param usages keyed by container name, or by an empty string for a node */
   take(beat: number, usages: Iterable<readonly [string, unknown]>): void {
     this.beat = beat
     for (const [name, usage] of usages) {
@@ -29,7 +29,7 @@ export class Measured {
     }
   }
 
-  /** What all parts used at its last beat. */
+  /** The total of all containers in the last poll. */
   get latest(): Pair {
     let cpu = 0
     let memory = 0
@@ -59,10 +59,10 @@ export class Measured {
   }
 }
 
-/** Items that are gone are kept this long: a scrape that failed once is no restart. Milliseconds. */
+/** Keep missing items for a while, so that one failed scrape does not reset their history. */
 const lingers = 150_000
 
-/** Measured pods by `namespace/name`, or nodes by `/name`, as those of an answer follow on each other. */
+/** Histories keyed by `namespace/name` for Pods, or `/name` for nodes. */
 export class MeasuredItems {
   readonly items = new Map<string, Measured>()
   readonly #beats: Beats
@@ -84,7 +84,7 @@ export class MeasuredItems {
     )
   }
 
-  /** Forgets what a namespace (empty: any) has not had for a while. */
+  /** Removes expired items in a namespace. An empty string means all namespaces. */
   prune(namespace: string): void {
     const oldest = this.#beats.at(this.#beats.last) - lingers
     for (const [key, { beat }] of this.items) {

@@ -5,7 +5,6 @@ import { AppError } from '#shared/errors/index.ts'
 import { MetricsFeed } from './metricsFeed.ts'
 import { followUse } from './order.ts'
 
-/** Time that goes on when a test says so. */
 class ManualClock implements Clock {
   time = 1_000_000
   readonly timers = new Set<{ readonly due: number; readonly run: () => void }>()

@@ -7,17 +7,16 @@ import { parseApiVersion } from '#shared/kube/index.ts'
 import { MeasuredItems } from './measured.ts'
 import { Beats } from './series.ts'
 
-/** The servers measure every 15 seconds or so. Milliseconds. */
+/** Metrics servers scrape about every 15 seconds. */
 const every = 15_000
-/** The same where there are many pods: their answer is megabytes. */
+/** With many Pods, each response is megabytes. */
 const everyOfMany = 30_000
 const many = 2000
-/** Who comes between two looks waits no longer than this for figures that nobody has asked for yet. */
+/** Minimum delay before polling for a newly subscribed scope. */
 const soonest = 1000
 const timeout = 20_000
-/** Of the namespaces that may be read where all of them may not, so many are asked. */
+/** Namespaces to query individually if the cluster-wide list is forbidden. */
 const mostNamespaces = 20
-/** How long it is believed which namespaces may be read. Milliseconds. */
 const believed = 300_000
 const group = 'metrics.k8s.io'
 const ofOurs: AppErrorBody = {
@@ -25,7 +24,7 @@ const ofOurs: AppErrorBody = {
   message: 'Could not load metrics because of an internal error. See the log in Diagnostics.',
 }
 
-/** What is asked for: pods of a namespace or of all (empty), or the nodes. */
+/** An empty namespace means all namespaces. */
 export interface Scope {
   readonly kind: 'pods' | 'nodes'
   readonly namespace: string
@@ -44,17 +43,17 @@ interface Followed {
   state: Exclude<MetricsState['state'], 'absent'>
   error: AppErrorBody | null
   at: number
-  /** Namespaces read in place of all, and why not all; null: all of them may be. */
+  /** Set if the cluster-wide list is forbidden and individual namespaces are read instead. */
   allowed: Allowed | null
 }
 
-/** One who looks at figures; they are only fetched while somebody does. */
+/** Metrics are polled only while a subscription is open. */
 export interface Look {
   state(): MetricsState
   close(): void
 }
 
-/** The figures of `metrics.k8s.io` of one context: one poll that all who look share, and what it brought for an hour. */
+/** Polls `metrics.k8s.io` for all subscribers of one context and keeps an hour of history. */
 export class MetricsFeed {
   readonly beats = new Beats()
   readonly pods = new MeasuredItems(this.beats)
@@ -80,7 +79,7 @@ export class MetricsFeed {
     this.#subscriptions = [api.session.state.subscribe(look), api.discovery.subscribe(look)]
   }
 
-  /** Looks at a scope until it is closed. @param changed called after each answer */
+  /** @param onChange called after each poll */
   look(scopes: readonly Scope[], changed: () => void): Look {
     const followed = scopes.map(scope => this.#follow(scope))
     const listener = (): void => changed()
@@ -108,7 +107,7 @@ export class MetricsFeed {
     return [...this.#followed.values()].filter(one => one.lookers > 0 && this.#holderOf(one) === one)
   }
 
-  /** All pods hold those of each namespace: a namespace is not asked for besides. */
+  /** A cluster-wide Pod scope covers every namespace, so those need no separate request. */
   #holderOf(followed: Followed): Followed {
     const whole = this.#followed.get('pods ')
     const isHeld =
@@ -147,7 +146,7 @@ export class MetricsFeed {
     return { state: one.state, error: one.error, at: one.at, namespaces }
   }
 
-  /** Why there is nothing to ask; null where there is. */
+  /** Returns null if the metrics API is available. */
   #absence(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
     if (this.#resource(kind) !== null) return null
     const { readAt, failures } = this.#api.discovery.get()
@@ -161,7 +160,7 @@ export class MetricsFeed {
     return info === null ? null : { group: info.group, version: info.version, resource: info.resource }
   }
 
-  /** Asks at once where somebody waits for a first answer, else when it is time; never while nobody looks. */
+  /** Polls early for a new scope, otherwise at the regular interval. Stops without subscribers. */
   #plan(): void {
     const wasScheduled = this.#timer !== null
     this.#timer?.cancel()
@@ -199,7 +198,7 @@ export class MetricsFeed {
     }
   }
 
-  /** What may not be read as a whole is read in parts, once an ask: a server may deny these as well. */
+  /** If the cluster-wide list is forbidden, tries the allowed namespaces once per poll. */
   async #askOne(followed: Followed, beat: number): Promise<void> {
     if ((await this.#read(followed, beat)) || followed.state !== 'denied') return
     const { scope, error } = followed
@@ -211,7 +210,7 @@ export class MetricsFeed {
     if (!(await this.#read(followed, beat))) followed.allowed = null
   }
 
-  /** True when all was read that was asked for; else the state says what went wrong. */
+  /** On failure, records the error and returns false. */
   async #read(followed: Followed, beat: number): Promise<boolean> {
     const { kind, namespace } = followed.scope
     if (followed.allowed !== null && followed.allowed.until <= this.#clock.now()) followed.allowed = null
@@ -266,14 +265,14 @@ export class MetricsFeed {
   }
 }
 
-/** @throws what is no AppError, once it is said that there is nothing to wait for */
+/** Rethrows unexpected errors after recording them, so that subscribers stop waiting. */
 function fail(followed: Followed, error: unknown): void {
   followed.error = isAppError(error) ? error.body : ofOurs
   followed.state = followed.error.kind === 'denied' ? 'denied' : 'failing'
   if (!isAppError(error)) throw error
 }
 
-/** One feed for each open context, for as long as it is open. */
+/** Keeps one feed per open context. */
 export class MetricsFeeds {
   readonly #clock: Clock
   readonly #feeds = new Map<ApiClient, MetricsFeed>()

@@ -15,7 +15,7 @@ const mostLines = 12
 type Params = ParamsOf<Contract['usage.object']>
 type Subject = 'pod' | 'workload' | 'node' | 'namespace'
 
-/** Figures of one object and of its pods, live. */
+/** Streams the usage of one object and its Pods. */
 export function objectUsage(params: Params, setup: UsageSetup): ComputedState<ObjectUsage> {
   const { api, watches, clock, feed, notify } = setup
   const changed = (): void => state.changed()
@@ -135,7 +135,7 @@ function madeOf(
 
 type Listed = readonly { readonly pod: PodDetail; readonly measured: Measured | undefined }[]
 
-/** Containers of one name in all pods are one part. */
+/** Sums containers with the same name across all Pods. */
 function partsOf(list: Listed): readonly PartUsage[] {
   const parts = new Map<string, { type: PartUsage['type']; used: Pair; requests: Pair; limits: Pair }>()
   for (const { pod, measured } of list)
@@ -158,7 +158,7 @@ function partsOf(list: Listed): readonly PartUsage[] {
 
 const sum = (a: Pair, b: Pair): Pair => ({ cpu: plus(a.cpu, b.cpu), memory: plus(a.memory, b.memory) })
 
-/** The use of one part (null: of all) over time, summed over what was measured. */
+/** Sums usage over time for one container, or for all containers if `container` is null. */
 function lineOf(
   name: string,
   measured: readonly (Measured | undefined)[],

@@ -1,14 +1,14 @@
 import type { Resource } from '#shared/kube/index.ts'
 import type { MetricsFeed, Scope } from './metricsFeed.ts'
 
-/** Numbers beside the rows of a kind, by which a list may be ordered. */
+/** Per-row values that a table can be sorted by. */
 export interface FollowedNumbers {
-  /** By `namespace/name`; another map once they changed, and this one stays as it is. */
+  /** Keyed by `namespace/name`. The map is immutable and is replaced on change. */
   values(): ReadonlyMap<string, number>
   close(): void
 }
 
-/** The use of CPU or memory of pods and nodes; null for other kinds and columns. */
+/** Watches the CPU or memory usage of Pods or nodes. Returns null for other kinds and columns. */
 export function followUse(
   feed: () => MetricsFeed,
   { group, resource }: Resource,

@@ -8,9 +8,9 @@ import { type NodeFact, nodeFacts, type PodFact, podFacts } from './facts.ts'
 import type { Measured } from './measured.ts'
 import type { Look, MetricsFeed } from './metricsFeed.ts'
 
-/** Points of a row's history: as many as its cell has pixels for. */
+/** As many points as fit in a row's sparkline. */
 const mostPoints = 24
-/** Rows that are asked for while one scrolls are answered together. Milliseconds. */
+/** Batches row requests while the user scrolls. */
 const gatherFor = 40
 
 export interface UsageSetup {
@@ -21,7 +21,7 @@ export interface UsageSetup {
   readonly notify: () => void
 }
 
-/** Figures of the rows of a list that are on screen. Requests and limits are read once there is something measured. */
+/** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */
 export class RowsState implements OpenState<UpdateOf<Contract['usage.rows']>, RowsUsage> {
   readonly #setup: UsageSetup
   readonly #kind: 'pods' | 'nodes'
@@ -103,7 +103,7 @@ export class RowsState implements OpenState<UpdateOf<Contract['usage.rows']>, Ro
         : this.#namespaces.map(namespace => new FollowedKind(follow, { ...pods, namespace }))
   }
 
-  /** Rows whose requests came after them are told again; they change rarely after that. */
+  /** Resends rows, because their requests and limits can arrive after their metrics. */
   #factsChanged(): void {
     if (this.#timer !== null || this.#isFresh) return
     this.#timer = this.#setup.clock.after(500, () => {
@@ -140,7 +140,7 @@ export class RowsState implements OpenState<UpdateOf<Contract['usage.rows']>, Ro
   }
 }
 
-/** The limits of some containers are none of the pod. */
+/** A Pod has no effective limit unless every container has one. */
 function wholeLimits({ limits, missing }: PodFact): Pair {
   return {
     cpu: missing.includes('cpu limit') ? null : limits.cpu,
@@ -148,7 +148,7 @@ function wholeLimits({ limits, missing }: PodFact): Pair {
   }
 }
 
-/** The last hour in few points, each the most of its part: peaks are what one looks for. */
+/** Downsamples the last hour, keeping each bucket's maximum so that peaks stay visible. */
 function historyOf(measured: Measured, feed: MetricsFeed): Record<'cpu' | 'memory', (number | null)[]> {
   const { from, times } = feed.beats.recent()
   const step = Math.max(1, Math.ceil(times.length / mostPoints))

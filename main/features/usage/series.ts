@@ -1,15 +1,17 @@
-/** Beats kept at most, and how many of the oldest go at once when there are more. */
+/** Above `maxTicks`, the oldest `dropBatchSize` ticks are dropped. */
 const mostBeats = 256
 const dropped = 64
-/** Nothing older is told. Milliseconds. */
 const kept = 3_600_000
 
-/** The moments at which was looked, numbered from 0. */
+/** Records the time of each poll. Polls are identified by ticks, numbered from 0. */
 export class Beats {
   #times: number[] = []
   #first = 0
 
-  /** Takes a new beat. @param time milliseconds since the epoch @returns its number */
+  /**
+   * Records a poll and returns its tick.
+   * @param time milliseconds since the epoch
+   */
   take(time: number): number {
     if (this.#times.length >= mostBeats) {
       this.#times = this.#times.slice(dropped)
@@ -19,17 +21,17 @@ export class Beats {
     return this.#first + this.#times.length - 1
   }
 
-  /** Number of the last beat; -1 before the first. */
+  /** The latest tick, or -1 if there is none. */
   get last(): number {
     return this.#first + this.#times.length - 1
   }
 
-  /** Milliseconds since the epoch; 0 for a beat that is not known any more. */
+  /** Returns milliseconds since the epoch, or 0 if the tick was dropped. */
   at(beat: number): number {
     return this.#times[beat - this.#first] ?? 0
   }
 
-  /** The beats of the last hour before the last one, with their times. */
+  /** Returns the ticks within an hour of the latest one. */
   recent(): { readonly from: number; readonly times: readonly number[] } {
     const end = this.#times.at(-1) ?? 0
     const start = this.#times.findIndex(time => time >= end - kept)
@@ -39,7 +41,7 @@ export class Beats {
   }
 }
 
-/** CPU and memory by beat. It grows with what is written, since most are looked at for a short time. */
+/** CPU and memory by tick. Grows on demand, because most series are short-lived. */
 export class Series {
   #first = 0
   #length = 0

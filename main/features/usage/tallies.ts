@@ -3,7 +3,7 @@ import { added, noPair, type Pair } from './amounts.ts'
 import type { NodeFact, PodFact } from './facts.ts'
 import type { Measured } from './measured.ts'
 
-/** Requests and limits of pods, and what was measured of them. */
+/** Summed requests, limits and usage of a set of Pods. */
 export interface Tally {
   requests: Pair
   limits: Pair
@@ -35,7 +35,7 @@ export function podUsageOf(pod: PodFact, measured: Measured | undefined): PodUsa
   return { namespace, name, node, phase, created, missing, ...figures }
 }
 
-/** Where pods may be read no request is no request, and not an unknown one. */
+/** If the Pod list is known, missing requests count as zero rather than unknown. */
 export function nodeUsageOf(
   node: NodeFact,
   tally: Tally | undefined,
@@ -55,7 +55,7 @@ export function nodeUsageOf(
   }
 }
 
-/** Whether what is not there may be said not to be there. */
+/** Whether the list is complete, so that an absent object really does not exist. */
 export function isKnown({ state, error }: OverviewSource): boolean {
   return state === 'stale' || (state === 'live' && error === null)
 }

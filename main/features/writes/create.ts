@@ -19,7 +19,7 @@ import { planPatch, planText } from './text/plan.ts'
 import type { Writes, WritesSources } from './types.ts'
 import { Work } from './work/work.ts'
 
-/** Builds the write path. Contacts nobody; reads what an earlier run left of drafts. */
+/** Creates the write service and restores saved drafts. Makes no network requests. */
 export function createWrites(sources: WritesSources): Writes {
   const work = new Work()
   const plans = new Plans(sources, work)
@@ -107,7 +107,7 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
       let isChanged = true
       const watched = drafts.observe(id, () => {
         isChanged = true
-        // Its context may be open by now.
+        // The draft's context may have opened since the last check.
         void tellOutcomes(drafts, sources)
         notify()
       })
@@ -173,7 +173,7 @@ function runHandlers({
         })
       const kept = { ...(draft === null ? {} : { draftText: drafts.find(draft).text }), ...plans.take(id) }
       if (retries !== undefined) runs.find(retries.id).handOver(retries)
-      // Before anything leaves: if the program ends now, the draft says that it may have been written.
+      // Persist first, so that after a crash the draft shows that it may have been applied.
       if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
       return { run: runs.start(kept, only ?? null).id }
     },

@@ -10,75 +10,76 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { FilesAsked, FilesPlan } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
 
-/** One request that somebody wants to send, before anybody was asked. */
+/** A write request, before its dry run. */
 export interface PlannedRequest {
-  /** The object that it changes; null where it is of no single object, or its name is the server's choice. */
+  /** The target object. Null if there is no single target or the server generates the name. */
   readonly ref: ObjectRef | null
   readonly kind: string
-  /** In words, with a verb in front: `scale Deployment shop/web to 3`. */
+  /** Starts with a verb, e.g. `scale Deployment shop/web to 3`. */
   readonly title: string
   /** The object's kind and name, for requests made from a manifest: `Deployment shop/web`. */
   readonly subject?: string
   /** The manifest sets `status`, which only the status subresource can change. */
   readonly isStatusIgnored?: boolean
   readonly method: ApiRequest['method']
-  /** Each segment encoded once. */
+  /** Already URL-encoded. */
   readonly path: string
   readonly query?: Readonly<Record<string, string | number | boolean>>
   readonly contentType?: string
   readonly body?: string | Uint8Array
-  /** Form of the answer; default JSON. What stands behind the server may have none. */
+  /** The Accept header. Defaults to JSON, which proxied backends may not return. */
   readonly accept?: string
   /**
-   * How the server is asked beforehand. `none`: it takes no dry run of this, or would act on one. A `DELETE` is
-   * asked about with a body that asks for the dry run too.
+   * `none` if the server does not support a dry run or would ignore it. For a `DELETE`, `query` also sets
+   * `dryRun` in the body.
    */
   readonly dryRun: 'query' | 'none'
-  /** What is asked about in its place, for the object as it is then: of a step that needs another one first. */
+  /** Builds a substitute dry-run request from the live object, for a step that depends on another. */
   readonly preview?: (
     live: KubeObject,
   ) => Pick<PlannedRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
-  /** Steps that have to be done before, by their index. */
+  /** Indexes of the steps that must finish first. */
   readonly after?: readonly number[]
-  /** Of those, the ones without which the server may refuse it in any way: the account of a pod, a newer schema. */
-  readonly enabledBy?: readonly number[]
-  /** The document, target or entry that it was made for, as `PlanRequest.again` knows it. */
-  readonly origin?: string
-  /** Steps of different stages are never under way at once. */
-  readonly stage?: number
-  /** The answer stays in memory for `writes.answer`. */
-  readonly keepsAnswer?: boolean
   /**
-   * `default`: undone by what it changed, as it was read right before. `none`: it cannot be made undone, and
-   * `noUndo` says why.
+   * The subset of `after` without which the dry run may fail, such as a Pod's ServiceAccount or a CRD update.
    */
+  readonly enabledBy?: readonly number[]
+  /** Identifies the source document, target or history entry for `PlanRequest.replan`. */
+  readonly origin?: string
+  /** Steps in different stages never run concurrently. */
+  readonly stage?: number
+  /** Keeps the response in memory so that the UI can fetch it. */
+  readonly keepsAnswer?: boolean
+  /** `default` restores the state read just before the write. With `none`, `noUndoReason` explains why. */
   readonly undo?: 'none' | 'default'
   readonly noUndo?: string
-  /** Of an apply: fields of other managers are taken, those that the plan tells of and no others. */
+  /** For server-side apply: takes ownership of the conflicts shown in the plan, but no others. */
   readonly force?: boolean
-  /** Set while planning: the fields that are taken, as `FieldConflict.field`. */
+  /** Set during planning. Uses the format of `FieldConflict.field`. */
   readonly takes?: readonly string[]
-  /** Fields of other managers, where the dry run would not tell of them. */
+  /** Ownership conflicts that the dry run would not report. */
   readonly conflicts?: readonly ApplyConflict[]
-  /** The body for the object as it is right before sending. @throws AppError */
+  /**
+   * Rebuilds the body from the live object just before sending.
+   * @throws AppError
+   */
   readonly renewed?: (live: KubeObject) => string
-  /** Known beforehand, so that the server is not asked; it is never sent. */
+  /** An error known in advance. The request is neither dry-run nor sent. */
   readonly problem?: AppErrorBody
-  /** Place of the document in the text. */
+  /** Position of the document in the source text. */
   readonly at?: { readonly line: number; readonly column: number }
-  /** Place in the text of a field of the object, for problems of the server's. */
+  /** Finds a field in the source text, to position server errors. */
   readonly locate?: (field: string) => Promise<{ readonly line: number; readonly column: number } | null>
-  /** What was asked for, to tell mine from what the server made of it; default: the body as an object. */
+  /** The object as requested, to distinguish user changes from server changes. Defaults to the body. */
   readonly intent?: unknown
-  /** Fields that are to go, as `FieldConflict.field`. */
+  /** Uses the format of `FieldConflict.field`. */
   readonly dropped?: readonly string[]
-  /** Changes `managedFields` and no value. */
+  /** Changes only `managedFields`. */
   readonly isOwnershipOnly?: boolean
-  /** A later step returns the fields that this request takes to their managers. */
+  /** A later step returns the forced fields to their previous managers. */
   readonly isOwnershipRestored?: boolean
-  /** Said with the step. */
   readonly warnings?: readonly string[]
-  /** Sent even where nothing would change: a restart, a token. */
+  /** Sent even if nothing would change, as for a restart or a token request. */
   readonly isAlwaysSent?: boolean
 }
 
@@ -88,30 +89,33 @@ export interface PlanRequest {
   readonly title: string
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]
-  /** What has to be typed; what the settings ask for this context comes without. */
+  /**
+   * Text that the user must type to confirm. Any confirmation required by the settings is added
+   * automatically.
+   */
   readonly typed?: Plan['typed']
-  /** Replaces the order in which steps are sent. It must honour its signal. */
+  /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor
-  /** The same for some origins only, from what is live now. Absent where nothing was worked out from that. */
+  /** Rebuilds the requests for some origins from live state. Omitted if they do not depend on it. */
   readonly again?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
 }
 
-/** What an executor does with a run. */
+/** The interface that an executor uses to drive a run. */
 export interface RunHandle {
   /**
-   * Sends a step: consent, journal, and its outcome where the connection was lost. Sets the phase of the step.
-   * @throws AppError where it failed or nobody knows; the step says so already
+   * Sends a step, records it in the history and updates its phase. Checks the outcome if the connection
+   * drops.
+   * @throws AppError if it failed or the outcome is unknown, after updating the step
    */
   send(index: number): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }>
   set(
     index: number,
     state: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
   ): void
-  /** How a step stands. */
   phase(index: number): StepPhase
 }
 
-/** @param indices steps that are left to do, in order; on resuming not all of the plan's */
+/** @param indices the remaining steps in order; a subset of the plan when resuming */
 export type Executor = (
   run: RunHandle,
   steps: readonly PlannedRequest[],
@@ -119,42 +123,44 @@ export type Executor = (
   indices: readonly number[],
 ) => Promise<void>
 
-/** The one path on which a cluster is changed: planned, shown, sent, and written down. */
+/** Plans, sends and records all cluster changes. */
 export interface Writes {
   /**
-   * Reads what is live, asks the server about every request by a dry run, and keeps the plan for an hour.
-   * @throws AppError `notOpen`, `cancelled`; what a request meets stands in its step
+   * Reads the live objects, dry-runs each request and caches the plan for an hour. Request errors are
+   * reported in their steps.
+   * @throws AppError `notOpen` or `cancelled`
    */
   plan(context: ContextId, request: PlanRequest, signal: AbortSignal): Promise<Plan>
-  /** The same for manifests, each step and fault with its place in its file. */
+  /** Like `plan`, for manifest files. Steps and errors include their file positions. */
   planFiles(files: readonly ManifestFile[], asked: FilesAsked, signal: AbortSignal): Promise<FilesPlan>
   /** The objects that the given steps of a plan would write, unmasked. @throws AppError `gone` */
   changesOf(plan: string, steps: readonly number[]): PlannedChanges
   readonly handlers: HandlersOf<'writes'>
-  /** Where they are on disk: the folder of drafts, and the latest file of the journal. */
+  /** The drafts folder and the current history file. */
   readonly places: { readonly drafts: string; readonly journal: string }
   /**
-   * Deletes all drafts, also those in memory only, but those whose run is under way; or the journal, with the way
-   * back of every write in it. @throws where the disk refuses
+   * Deletes all drafts except those being applied, or the history with its undo data.
+   * @throws on file system errors
    */
   clear(what: 'drafts' | 'journal'): Promise<void>
-  /** Sends nothing more and waits for what is under way. */
+  /** Stops sending and waits for in-flight requests. */
   close(): Promise<void>
 }
 
-/** An object followed for as long as somebody looks. */
 export interface FollowedObject {
-  /** Null before it was read, and where there is none. */
+  /** Null if it has not loaded or does not exist. */
   readonly object: KubeObject | null
   readonly phase: 'loading' | 'live' | 'stale' | 'deleted' | 'failed'
   readonly error?: AppErrorBody
 }
 
-/** Who of admission changed a field, as far as a trace knows it. */
+/** Attributes a changed field to an admission policy or webhook, based on a trace. */
 export interface AdmissionChange {
-  /** As `FieldConflict.field`; what lies below belongs to it. */
+  /** Uses the format of `FieldConflict.field`. Includes nested fields. */
   readonly field: string
-  /** `policy team-label`, `webhook a or b`; null: it is no default, and who made it is not known. */
+  /**
+   * For example `policy team-label` or `webhook a or b`. Null if the source is unknown but not defaulting.
+   */
   readonly by: string | null
 }
 
@@ -162,24 +168,27 @@ export interface WritesSources {
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly settings: SettingsStore
-  /** Folder of drafts and journal; it need not exist. */
+  /** Stores drafts and history. Created on demand. */
   readonly folder: string
   readonly contextName: (context: ContextId) => string
   readonly contextLabel: (context: ContextId) => string
-  /** Where the context puts what names no namespace. */
+  /** Returns the context's default namespace. */
   readonly namespaceOf: (context: ContextId) => string
   readonly isSecret: (ref: ObjectRef) => boolean
-  /** Texts of the manifests of a file or folder. @throws AppError */
+  /**
+   * Reads manifests from files or folders.
+   * @throws AppError
+   */
   readonly readManifests: (paths: readonly string[], signal: AbortSignal) => Promise<readonly ManifestFile[]>
   readonly maskSecret: (object: KubeObject) => KubeObject
-  /** An object that is on screen and current: a large one takes a server long to send again. */
+  /** Returns the object if a live watch already has it, which avoids refetching large objects. */
   readonly watched: (context: ContextId, ref: ObjectRef) => KubeObject | null
   readonly follow: (
     context: ContextId,
     ref: ObjectRef,
     listener: () => void,
   ) => { state(): FollowedObject; close(): void }
-  /** @throws AppError where a server could act on a dry run of it */
+  /** @throws AppError if the server might ignore `dryRun` and apply the request */
   readonly assertDryRunSupported: (
     api: ApiClient,
     method: ApiRequest['method'],
@@ -191,7 +200,7 @@ export interface WritesSources {
     },
     signal: AbortSignal,
   ) => Promise<void>
-  /** What admission would change of an object, as far as it can be told; empty where nothing is known. */
+  /** Returns the known admission mutations of an object, which may be none. */
   readonly admissionOf: (
     api: ApiClient,
     asked: {
@@ -208,12 +217,15 @@ export interface WritesSources {
     objects: readonly { readonly ref: ObjectRef; readonly object: KubeObject }[],
     signal: AbortSignal,
   ) => Promise<readonly (PodPreview | null)[]>
-  /** What it would bring about to delete objects of one kind. @throws AppError */
+  /**
+   * Predicts the consequences of deleting objects of one kind.
+   * @throws AppError
+   */
   readonly deletionOf: (
     context: ContextId,
     refs: readonly ObjectRef[],
     signal: AbortSignal,
   ) => Promise<Pick<Plan, 'consequences' | 'typed'>>
-  /** Told of what no `AppError` explains. */
+  /** Called for unexpected errors. */
   readonly onBug: (error: unknown) => void
 }

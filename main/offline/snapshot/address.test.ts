@@ -19,7 +19,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true })
 })
 
-/** A folder whose process was killed while it listened. */
+/** Simulates a process that was killed while listening. */
 async function leaveBehind(name: string): Promise<void> {
   await mkdir(join(folder, name))
   const child = spawn(process.execPath, [

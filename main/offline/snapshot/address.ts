@@ -7,27 +7,27 @@ import { join } from 'node:path'
 
 export interface Address {
   readonly socketPath: string
-  /** Removes the socket's folder. May be called twice. */
+  /** Removes the socket's folder. Idempotent. */
   remove(): Promise<void>
 }
 
-/** Longest socket path that every system takes (sun_path of macOS, less its final zero). */
+/** The size of `sun_path` on macOS, the smallest of any platform, minus the trailing NUL. */
 const longestPath = 103
 
 const socketName = 'api.sock'
 
-/** Where this run has looked for what killed ones left. */
+/** Parent folders that this process has already checked for stale sockets. */
 const swept = new Set<string>()
 
-/** Folders to remove should the program end without stopping what it serves. */
+/** Folders to remove if the process exits without stopping its servers. */
 const folders = new Set<string>()
 process.once('exit', () => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
 /**
- * An address that nobody else can reach: a socket in a folder with mode 0700 (mkdtemp makes it
- * so), or a pipe with a name that cannot be guessed.
+ * Creates an address private to this user: a socket in a folder with mode 0700 (set by mkdtemp), or a named
+ * pipe with a random name.
  */
 export async function privateAddress(parent: string): Promise<Address> {
   if (process.platform === 'win32') {
@@ -50,8 +50,8 @@ export async function privateAddress(parent: string): Promise<Address> {
 }
 
 /**
- * Removes what runs that were killed left in `parent`: our account's folders of `privateAddress`
- * whose socket nobody listens at. A folder without a socket may be one that is being prepared.
+ * Removes this user's socket folders left by killed processes. Empty folders are skipped, because another
+ * process may be about to listen there.
  */
 export async function removeStale(parent: string): Promise<void> {
   for (const name of await readdir(parent).catch(() => [])) {
@@ -66,7 +66,7 @@ export async function removeStale(parent: string): Promise<void> {
       await unlink(socketPath)
       await rmdir(folder)
     } catch {
-      // Gone meanwhile, or not ours to look into.
+      // The folder was already removed or is not accessible.
     }
   }
 }

@@ -1,6 +1,6 @@
 import { type Sample, startSample } from './start.ts'
 
-/** The sample cluster starts when it is first opened, and once unless that fails. */
+/** Starts the sample cluster on first use. */
 export class SampleCluster {
   readonly #log: (text: string) => void
   #starting: Promise<Sample> | null = null
@@ -9,7 +9,7 @@ export class SampleCluster {
     this.#log = log
   }
 
-  /** Starts the cluster ahead of its use. Opening its context reports a failure. */
+  /** Starts the cluster early. Any error is reported when its context is opened. */
   preload(): void {
     this.socketPath().catch(() => undefined)
   }
@@ -20,14 +20,14 @@ export class SampleCluster {
     try {
       return (await starting).socketPath
     } catch (error) {
-      // What failed once may succeed the next time, when the disk has room again for instance.
+      // Allow a retry, since the failure may be temporary (a full disk, for example).
       if (this.#starting === starting) this.#starting = null
       throw error
     }
   }
 
   async stop(): Promise<void> {
-    // A start that failed leaves nothing to stop; whoever asked for it was told why.
+    // A failed start leaves nothing to stop, and its caller already received the error.
     const sample = await this.#starting?.catch(() => null)
     await sample?.stop()
   }

@@ -1,6 +1,6 @@
 import type { ContextEntry } from '#shared/ipc/index.ts'
 
-/** The sample cluster as the list of contexts shows it: there without any kubeconfig. */
+/** The sample cluster's context, which is listed even without a kubeconfig. */
 export const sampleEntry: ContextEntry = {
   id: 'sample',
   name: 'Sample cluster',

@@ -87,7 +87,7 @@ it('runs bundled, its worker and its schemas beside the bundle', async () => {
     entryPoints: { entry, 'snapshot-worker': join(here, 'worker.ts') },
     outdir: join(folder, 'out'),
     logLevel: 'error',
-    // As the build has it: some packages are CommonJS and ask for Node's modules by require.
+    // Matches the production build. Some CommonJS packages require() Node built-ins.
     banner: {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
     },

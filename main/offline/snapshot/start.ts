@@ -4,29 +4,26 @@ import { privateAddress } from './address.ts'
 import { defaultWorkerUrl, type FromWorker, type WorkerStart } from './threads.ts'
 
 export interface SampleOptions {
-  /** Folder in which the socket's private folder is made; the system's temporary one by default. */
+  /** Parent of the socket's private folder. Defaults to the system temp directory. */
   readonly folder?: string
-  /** True: nothing changes, for screenshots and for tests that count. */
+  /** Disables background changes, for screenshots and deterministic tests. */
   readonly still?: boolean
-  /** Seed of the changes. */
+  /** Random seed for simulated changes. */
   readonly seed?: number
-  /** The worker's file, where it is not beside this one. */
+  /** Overrides the worker script. */
   readonly workerUrl?: URL
-  /** Told about faults of the server. */
+  /** Receives internal server errors. */
   readonly log?: (message: string) => void
 }
 
 export interface Sample {
   /** Unix socket, or named pipe on Windows, at which the API is served over HTTP/1.1. */
   readonly socketPath: string
-  /** Ends the server and its thread and removes the socket's folder. May be called twice. */
+  /** Stops the worker and removes the socket's folder. Idempotent. */
   stop(): Promise<void>
 }
 
-/**
- * Starts the sample cluster in a thread of its own. Rejects when it cannot be served; nothing is
- * left behind then.
- */
+/** Starts the sample cluster in a worker thread. On failure, cleans up and rejects. */
 export async function startSample(options: SampleOptions = {}): Promise<Sample> {
   const address = await privateAddress(options.folder ?? tmpdir())
   const start: WorkerStart = {

@@ -2,7 +2,6 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
-/** What a thread is started with. */
 export type WorkerStart =
   | {
       readonly serves: 'sample'
@@ -14,9 +13,9 @@ export type WorkerStart =
       readonly serves: 'dump'
       readonly socketPath: string
       readonly paths: readonly string[]
-      /** Name of the dump in sentences. */
+      /** Display name used in messages. */
       readonly name: string
-      /** The files are the whole cluster: a kind without objects is empty. */
+      /** Treats the files as the whole cluster, so a missing kind is empty rather than unknown. */
       readonly assumeComplete?: boolean
     }
 

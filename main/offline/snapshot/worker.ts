@@ -14,7 +14,7 @@ switch (start.serves) {
     await serveSample(start)
     break
   case 'dump': {
-    // Each thread loads what it serves, and not what the other kind of thread needs.
+    // Import lazily so that each worker loads only the code for its mode.
     const { serveDump } = await import('./reading/index.ts')
     await serveDump(start, tell)
     break

@@ -2,8 +2,8 @@ import path from 'node:path'
 import { AppError } from '#shared/errors/index.ts'
 
 /**
- * A path as it is written everywhere in the product: absolute, or with `~/` from the home folder.
- * @throws AppError `invalid` for a relative one
+ * Normalizes an absolute path, expanding a leading `~`.
+ * @throws AppError `invalid` if the path is relative
  */
 export function localPath(written: string, home: string): string {
   const expanded = written.replace(/^~(?=[/\\]|$)/, () => home)

@@ -20,7 +20,7 @@ export const pods: ResourceInfo = {
   subresources: [],
 }
 
-/** The least session that speaks to a server of ours: no authentication, one pool. */
+/** A minimal session for test servers, with one connection pool and no authentication flow. */
 export class PlainSession implements ClusterSession {
   readonly context: string
   readonly state: Observable<SessionState>
@@ -122,7 +122,7 @@ function answerError(status: number, text: string, retryAfter: unknown): AppErro
   })
 }
 
-/** An API client with a fixed discovery. */
+/** An API client with static discovery data. */
 export class PlainApi<S extends ClusterSession = PlainSession> implements ApiClient {
   readonly session: S
   readonly discovery: Observable<Discovery>

@@ -3,12 +3,12 @@ import type { Cell, Column } from '#shared/ipc/index.ts'
 import { type KindInfo, resourceInfo } from '#shared/kinds/index.ts'
 import { formatAge, parseAge, parseAgo, type Resource } from '#shared/kube/index.ts'
 
-/** Cells of a column repeat: statuses, nodes. A column with more texts than this is one that does not. */
+/** Per column. Values such as statuses and node names repeat; beyond this count they likely do not. */
 const mostTexts = 4000
 
 /**
- * Turns received cells into those that are kept: an age becomes the moment it counts from, so that
- * it ticks, and equal texts are kept once.
+ * Converts server cells for storage. Ages become timestamps, so that they keep updating, and strings are
+ * interned.
  */
 export class CellReader {
   readonly columns: readonly Column[]
@@ -46,8 +46,7 @@ export class CellReader {
 
   /**
    * @param now when the cells were received, in milliseconds since the epoch
-   * @param previous cells of the same object before
-   * @returns `previous` itself when nothing differs that can be seen
+   * @returns `previous` itself if nothing visibly changed
    */
   read(item: Received, now: number, previous: readonly Cell[] | undefined): readonly Cell[] {
     let isSame = previous !== undefined && previous.length === this.columns.length
@@ -62,7 +61,7 @@ export class CellReader {
     return isSame && previous !== undefined ? previous : cells
   }
 
-  /** One copy of a text that comes often beside the cells, such as a namespace. */
+  /** Interns a common string that is not a cell, such as a namespace. */
   text(text: string): string {
     return kept(this.#otherTexts, text)
   }
@@ -93,15 +92,15 @@ function kept(texts: Map<string, string>, text: string): string {
   return text
 }
 
-/** The moment from which an age counted that was printed at `now`; null for other text. */
+/** Returns null if the text is not an age. */
 function momentOf(text: string, created: number, now: number): number | null {
   const age = parseAge(text)
   if (age === null) return null
-  // A printed age has lost its seconds; the time of creation has them, where it is what was meant.
+  // Printed ages are rounded, so prefer the exact creation time if it matches.
   return created > 0 && formatAge(now - created) === text ? created : now - age
 }
 
-/** Ages are equal when they read the same now: an age received again is less exact, not newer. */
+/** Compares ages as displayed, because a later copy of an age is only less precise. */
 function looksEqual(before: Cell, after: Cell, now: number): boolean {
   if (before === after) return true
   if (typeof before !== 'object' || typeof after !== 'object' || before === null || after === null)
@@ -124,7 +123,7 @@ function typeOf(type: string): Column['type'] {
   }
 }
 
-/** Text of a cell without what ticks, for filters and for order: `3 (5m ago)` is `3`. */
+/** Returns the text used to filter and sort, without any age: `3 (5m ago)` becomes `3`. */
 export function textOfCell(cell: Cell): string {
   if (cell === null) return ''
   if (typeof cell === 'object') return cell.prefix.replace(/\s*\($/, '')

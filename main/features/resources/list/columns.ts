@@ -22,8 +22,8 @@ const healthColumn: Column = {
 }
 
 /**
- * Columns of a view over several stores: those of the first, then what others add, by name;
- * before them the context, where there are several, and the namespace; after them Health, if needed.
+ * Merges the columns of several stores by name. Adds Context and Namespace before them and Health after them,
+ * as needed.
  */
 export class ViewColumns {
   readonly columns: readonly Column[]
@@ -31,7 +31,7 @@ export class ViewColumns {
   readonly #showsNamespace: boolean
   readonly #showsHealth: boolean
   readonly #contextName: (context: string) => string
-  /** For each store, where the cell of each column is; -1 for none. */
+  /** For each store, the cell index of each column, or -1 if the store does not have it. */
   readonly #places = new Map<RowStore, readonly number[]>()
 
   constructor(

@@ -7,12 +7,12 @@ import { View, type ViewOptions } from './view.ts'
 
 export type CopyParams = ParamsOf<Contract['tables.copy']>
 
-/** Rows of an open view are in memory and need no waiting; those of a new one need a list. */
+/** Applies only if the rows are not already in memory and must be listed. */
 const longest = 30_000
 
 /**
- * Text of the matching rows, in their order. Names stand one a line; CSV follows RFC 4180.
- * @throws AppError of kind `unreachable` when the rows do not come, `cancelled` when given up
+ * Returns the matching rows as one name per line, or as RFC 4180 CSV.
+ * @throws AppError `unreachable` on timeout, or `cancelled` on abort
  */
 export async function copyRows(
   params: CopyParams,

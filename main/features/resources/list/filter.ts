@@ -3,19 +3,19 @@ import { isAllReady } from '#shared/kube/index.ts'
 import { textOfCell } from './cells.ts'
 import type { StoredRow } from './rowStore.ts'
 
-/** Says whether a row passes. It depends on the row alone, never on the time. */
+/** Must depend only on the row, not on the current time. */
 export type RowFilter = (row: StoredRow) => boolean
 
 const everyRow: RowFilter = () => true
 
 /**
- * Reads the filter of a table. Words must all occur in the row's text, `a|b` is either,
- * `column=value` and `column!=value` compare one cell as a whole (also with `|`), and quotes hold a
- * word with spaces together. Case does not matter. A word whose column does not exist is searched
- * for as it stands, so that `app=web` finds a label that is shown. `is:ready` and `is:unready` pass
- * rows by their ready cell: `2/3`, or a number beside the number that is desired.
- * `is:degraded` and the other health states match by health; `is:none` matches rows without a state.
- * A context matches by its full name and by its label.
+ * Parses a case-insensitive table filter. All terms must match:
+ * - `text` or `"two words"` matches a substring, and `a|b` matches either.
+ * - `column=value` and `column!=value` compare a whole cell, and also accept `|`. If the column does not
+ * exist, the term is plain text, so `app=web` finds a displayed label.
+ * - `is:ready` and `is:unready` check the Ready cell (`2/3`), or Ready against Desired.
+ * - `is:degraded` and the other health states match by health. `is:none` matches rows without one.
+ * A context matches by its full name or its label.
  */
 export function parseFilter(
   text: string,
@@ -62,7 +62,7 @@ function wordTest(word: string): WordTest {
   }
 }
 
-/** Texts of one row in lower case, made when asked for. */
+/** Lazily computes a row's lowercase text. */
 class RowReading {
   readonly #row: StoredRow
   readonly #contextNames: (context: string) => string[]
@@ -86,7 +86,7 @@ class RowReading {
     return this.#row.store.healthOf(this.#row)?.state ?? 'none'
   }
 
-  /** Text of a cell, or null where the kind has no such column. */
+  /** Returns null if the kind has no such column. */
   cell(name: string): string | null {
     const { store, cells } = this.#row
     if (name === 'name') return this.#row.name.toLowerCase()
@@ -100,12 +100,12 @@ class RowReading {
     const { store, namespace, name, cells } = this.#row
     let text = `${this.contextNames.join('\n')}\n${namespace}\n${name}`
     for (let index = 0; index < cells.length; index++) {
-      // What ticks has no lasting text.
+      // Skip ages, whose text changes over time.
       if (store.columns[index]?.type !== 'date') text += `\n${textOfCell(cells[index] ?? null)}`
     }
     return store.needsHealthColumn ? `${text}\n${healthText(this.#row.health)}` : text
   }
 }
 
-/** `Nominated Node` is also `nominatednode`, since a word holds no space. */
+/** Strips spaces and punctuation, so that `Nominated Node` can be typed as `nominatednode`. */
 const columnKey = (name: string): string => name.toLowerCase().replace(/[^a-z0-9%]/g, '')

@@ -14,15 +14,15 @@ import { View, type ViewOptions } from './view.ts'
 export type ViewParams = ParamsOf<Contract['tables.view']>
 export type ViewUpdate = UpdateOf<Contract['tables.view']>
 
-/** Between two notices at least, in milliseconds: one frame of a screen. */
+/** At most one notification per display frame. */
 const noticeEvery = 16
 /**
- * The same while a list is still being read and the window is full already: its rows give way to
- * earlier ones with every page, and drawing each step takes the core from the reading.
+ * Used while a list is loading and the window is already full. Each page reorders the visible rows, and
+ * rendering every step would slow down loading.
  */
 const noticeEveryWhileFilling = 100
 
-/** What the receiver was told last, to tell only what is new. */
+/** The state of a frame, compared with the next one so that only changes are sent. */
 interface Told {
   readonly rows: ReadonlyMap<string, StoredRow>
   readonly keys: readonly string[]
@@ -34,7 +34,7 @@ interface Told {
   readonly start: number
 }
 
-/** The window of a view as a stream of frames. */
+/** Streams a view's visible window as frames. */
 export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
   readonly #view: View
   readonly #clock: Clock
@@ -43,7 +43,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
   #told: Told | null = null
   #noticedAt = Number.NEGATIVE_INFINITY
   #timer: Timer | null = null
-  /** The timer waits for the longer time. */
+  /** Whether the pending timer uses `loadingNotifyIntervalMs`. */
   #isPatient = false
 
   constructor(params: ViewParams, options: Omit<ViewOptions, 'changed'>, notify: () => void) {
@@ -57,7 +57,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
     })
   }
 
-  /** While a new order is worked out, the receiver keeps what it has. */
+  /** Returns nothing during a re-sort, so the client keeps its current rows. */
   take(): TableFrame | undefined {
     if (this.#view.isArranging) return undefined
     const next = this.#state()
@@ -83,8 +83,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
   }
 
   update({ filter, sort, window }: ViewUpdate): void {
-    // Frames on the way were made for what is no longer wanted, and the receiver may drop them:
-    // everything in the window is told again.
+    // The client may drop in-flight frames for the old parameters, so resend the whole window.
     this.#told = null
     if (window !== undefined) this.#window = window
     this.#view.update(filter, sort)
@@ -98,7 +97,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
 
   #state(): Told {
     const view = this.#view
-    // A window past the end shows the end: rows may have gone since it was asked for.
+    // Clamp the window, because rows may have been removed since it was requested.
     const start = Math.max(0, Math.min(this.#window.start, view.matching - this.#window.count))
     const rows = new Map(view.rows(start, this.#window.count).map(row => [rowKey(row), row]))
     return {
@@ -126,7 +125,7 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
       })
   }
 
-  /** The end of the reading is told without the longer wait. */
+  /** Skips the longer interval once loading finishes. */
   #statusChanged(): void {
     if (this.#isPatient && this.#view.isSettled) {
       this.#timer?.cancel()

@@ -11,18 +11,18 @@ import { rowStores } from './rowStore.ts'
 import type { TableEnvironment } from './source.ts'
 import { YamlCopying } from './yaml.ts'
 
-/** The tables of a process: views and copies of them. */
+/** Handlers for the `tables.*` methods. */
 export function createTables(options: {
   readonly contexts: OpenContexts
   readonly watches: Watches
   readonly clock: Clock
-  /** The name under which a context is shown in a Context column. Default: its id. */
+  /** The text for the Context column. Defaults to the context ID. */
   readonly contextName?: (context: ContextId) => string
   readonly contextLabel?: (context: ContextId) => string
-  /** An object as it may leave main: without the values of a Secret. */
+  /** Removes Secret values before an object leaves the main process. */
   readonly shareable: (ref: ObjectRef, object: KubeObject) => KubeObject
   readonly onBug: (error: unknown) => void
-  /** Columns of numbers that the server does not send with the rows, and by which a view may be ordered. */
+  /** Supplies sortable numeric columns that are not part of the server's rows. */
   readonly numbers?: FollowNumbers
 }): HandlersOf<'tables'> {
   const { contexts, watches, clock, shareable, onBug } = options

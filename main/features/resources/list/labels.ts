@@ -3,15 +3,13 @@ import { acceptOf, collectionPath } from '#main/cluster/watch/index.ts'
 import type { Contract, LabelTerms, ParamsOf } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
-/** Objects that are looked at: one page. */
 const sample = 500
-/** Keys, and values of one key, that are told. */
 const mostKeys = 100
 const mostValues = 60
 
 /**
- * Labels of a kind with their values, from one page of its metadata. Rows in memory have none:
- * labels are most of what an object weighs, and only a completion reads them.
+ * Samples label keys and values from one page of a kind. Rows do not store labels, because they are large and
+ * only autocomplete needs them.
  * @throws AppError
  */
 export async function labelTerms(
@@ -39,7 +37,7 @@ export async function labelTerms(
   }
 }
 
-/** Counts what occurs. Keys come from the cluster, so they are kept in maps. */
+/** Returns the most frequent keys and values. Uses Maps because the keys are untrusted. */
 export function tally(items: readonly unknown[]): LabelTerms['labels'] {
   const keys = new Map<string, Map<string, number>>()
   for (const item of items) {

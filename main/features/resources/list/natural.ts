@@ -2,10 +2,8 @@ const zero = 48
 const nine = 57
 
 /**
- * Orders text as people do: runs of digits by their number, letters without regard to case. Texts
- * that are equal so far are ordered by their code units, so that only equal texts compare as 0.
- * Written out because it runs some twenty times for each row of a large table; `Intl.Collator`
- * takes ten times as long.
+ * Case-insensitive natural order, with ties broken by code unit so that only equal strings return 0. It runs
+ * about 20 times per row in a large table, and `Intl.Collator` is ten times slower.
  */
 export function compareNatural(a: string, b: string): number {
   if (a === b) return 0

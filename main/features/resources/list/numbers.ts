@@ -2,14 +2,17 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
 import type { StoredRow } from './rowStore.ts'
 
-/** Numbers beside the rows of a kind that come from elsewhere, and by which a view may be ordered. */
+/** Per-row values from outside the table that a view can be sorted by. */
 export interface FollowedNumbers {
-  /** By `namespace/name`; another map once they changed, and this one stays as it is. */
+  /** Keyed by `namespace/name`. The map is immutable and is replaced on change. */
   values(): ReadonlyMap<string, number>
   close(): void
 }
 
-/** Null for columns that are no such numbers. @throws AppError `notOpen` */
+/**
+ * Returns null if the column is not a metric.
+ * @throws AppError `notOpen`
+ */
 export type FollowNumbers = (
   context: ContextId,
   resource: Resource,
@@ -24,7 +27,7 @@ interface NumberedSource {
   readonly namespaces: readonly string[]
 }
 
-/** The numbers by which a view is ordered now, of all its contexts. */
+/** Watches the metric that a view is sorted by, in all its contexts. */
 export class ViewNumbers {
   readonly #follow: FollowNumbers
   readonly #sources: readonly NumberedSource[]
@@ -38,7 +41,7 @@ export class ViewNumbers {
     this.#changed = changed
   }
 
-  /** Follows the numbers of a column, in the contexts that are open by now. */
+  /** Starts watching the column in every context that is currently open. */
   look(column: string): void {
     if (column !== this.#column) this.close()
     this.#column = column
@@ -49,7 +52,7 @@ export class ViewNumbers {
     }
   }
 
-  /** The number of a row as it is now, for as long as an order holds; null: the column has none. */
+  /** Returns a lookup frozen at the current values, or null if the column is not a metric. */
   ofRows(): ((row: StoredRow) => number | null) | null {
     if (this.#followed.size === 0) return null
     const values = new Map([...this.#followed].map(([context, followed]) => [context, followed.values()]))

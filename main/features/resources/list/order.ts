@@ -3,15 +3,15 @@ import type { RowFilter } from './filter.ts'
 import type { StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
 
-/** Up to so many rows are ordered at once; more of them in slices. */
+/** Larger tables are sorted in time slices. */
 const atOnce = 2000
 
-/** The rows that pass one filter, in one order. Changes are taken in while it is still being filled. */
+/** The rows that match a filter, in sorted order. Accepts changes while it is still being filled. */
 export class Ordering {
   readonly #filter: RowFilter
   readonly #rows: SortedList<StoredRow>
   #isCancelled = false
-  /** True once every row there was has been taken in. */
+  /** True once all existing rows have been added. */
   isFilled = false
 
   constructor(filter: RowFilter, compare: (a: StoredRow, b: StoredRow) => number) {
@@ -27,8 +27,7 @@ export class Ordering {
     return this.#rows
   }
 
-  // A row not filled in yet is not there to be removed, and filling it in later finds it there:
-  // both do nothing, so it does not matter where the filling stands.
+  // Safe during `fill`: removing a missing row and inserting an existing one are both harmless.
   put(row: StoredRow, previous: StoredRow | undefined): void {
     if (previous !== undefined) this.#rows.remove(previous)
     if (this.#filter(row)) this.#rows.insert(row)
@@ -39,8 +38,8 @@ export class Ordering {
   }
 
   /**
-   * Takes in all rows of the sources, as they are when their turn comes.
-   * @returns true when done, at once for small tables; a promise of it for large ones
+   * Adds all rows from the sources.
+   * @returns true for small tables, which are filled synchronously; otherwise a promise
    */
   fill(sources: readonly Iterable<StoredRow>[], total: number, slicer: Slicer): true | Promise<boolean> {
     if (total > atOnce) return this.#fillInSlices(sources, slicer)
@@ -53,7 +52,7 @@ export class Ordering {
     this.#isCancelled = true
   }
 
-  /** Resolves to false when it was cancelled. */
+  /** Resolves to false if canceled. */
   async #fillInSlices(sources: readonly Iterable<StoredRow>[], slicer: Slicer): Promise<boolean> {
     for (const rows of sources)
       for (const row of rows) {

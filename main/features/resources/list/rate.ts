@@ -1,21 +1,21 @@
 const buckets = 5
 
-/** Events a second over the last five seconds. */
+/** Measures events per second over a five-second window. */
 export class Rate {
   readonly #counts = new Array<number>(buckets).fill(0)
   #second = 0
 
-  /** @param now milliseconds that never go back, as of `Clock.elapsed` */
+  /** @param now monotonic time in milliseconds, from `Clock.elapsed` */
   count(now: number): void {
     this.#turn(now)
     const at = this.#second % buckets
     this.#counts[at] = (this.#counts[at] ?? 0) + 1
   }
 
-  /** Whole events a second; a lone event counts as one for as long as it is remembered. */
+  /** Rounds up, so a single event in the window gives a rate of 1. */
   perSecond(now: number): number {
     this.#turn(now)
-    // The present second is not over: only its part that has passed counts.
+    // Count only the elapsed part of the current second.
     const seconds = buckets - 1 + (now % 1000) / 1000
     return Math.ceil(this.#counts.reduce((sum, count) => sum + count, 0) / seconds)
   }

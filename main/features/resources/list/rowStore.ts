@@ -14,7 +14,7 @@ import {
 import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { CellReader, textOfCell } from './cells.ts'
 
-/** A row as it is kept. Immutable: a change replaces it. */
+/** Immutable. A change replaces the row. */
 export interface StoredRow {
   readonly store: RowStore
   readonly namespace: string
@@ -26,14 +26,14 @@ export interface StoredRow {
   readonly deleting: boolean
   /** In the order of the store's columns. */
   readonly cells: readonly Cell[]
-  /** Milliseconds since the epoch of the last change after the first list; 0 when unchanged. */
+  /** Time of the last change after the initial list, in milliseconds since the epoch, or 0. */
   readonly changed: number
   /** Stored only if the cells do not determine it. Use `RowStore.healthOf`. */
   readonly health: Health | undefined
 }
 
 export interface RowListener {
-  /** `row` is new when `previous` is absent. */
+  /** `previous` is undefined for a new row. */
   put(row: StoredRow, previous: StoredRow | undefined): void
   removed(row: StoredRow): void
   columnsChanged(): void
@@ -41,11 +41,11 @@ export interface RowListener {
 
 const maxSharedHealths = 1000
 
-/** Rows of one collection, without the objects behind them. */
+/** Stores the table rows of one collection, without the full objects. */
 export class RowStore implements WatchStore {
   readonly context: ContextId
   readonly resource: Resource
-  /** By discovery, or by the rows themselves where discovery does not know the kind. */
+  /** From discovery, or inferred from the rows if the kind is not in discovery. */
   isNamespaced: boolean
   readonly #clock: Clock
   readonly #info: KindInfo
@@ -53,7 +53,7 @@ export class RowStore implements WatchStore {
   readonly #rows = new Map<string, StoredRow>()
   readonly #listeners = new Set<RowListener>()
   #cells: CellReader
-  /** Keys of the list that is being read, when there were rows before it. */
+  /** Keys seen during a relist, used to delete stale rows. */
   #listed: Set<string> | null = null
   #isComplete = false
   #hasStoredHealth = false
@@ -71,7 +71,7 @@ export class RowStore implements WatchStore {
     return this.#cells.columns
   }
 
-  /** Whether views add a Health column, because rows have a health that no column of the server shows. */
+  /** Whether views should add a Health column because no server column shows it. */
   get needsHealthColumn(): boolean {
     const own = isBuiltInGroup(this.resource.group) ? ['Status', 'Ready'] : ['Health']
     return this.#hasStoredHealth && !this.columns.some(({ name }) => own.includes(name))
@@ -197,7 +197,7 @@ export class RowStore implements WatchStore {
   }
 }
 
-/** The kind of store that all views of a process share. */
+/** The row store factory shared by all views. */
 export function rowStores(clock: Clock): StoreKind<RowStore> {
   return {
     form: 'table',
@@ -209,7 +209,7 @@ export function rowStores(clock: Clock): StoreKind<RowStore> {
   }
 }
 
-/** Key of a row over all contexts; stable while the object's name is. */
+/** A key that is unique across contexts and does not depend on the UID. */
 export function rowKey({ store, namespace, name }: StoredRow): string {
   const { group, resource } = store.resource
   return `${store.context}|${group}/${resource}|${namespace}|${name}`

@@ -1,17 +1,16 @@
 const largest = 512
 
 /**
- * A list that keeps its order by insertion, in chunks: finding a place takes a binary search over
- * the chunks and one within, moving elements touches one chunk only. Made for 1,000 changes a
- * second among 100,000 rows.
+ * A sorted list stored in chunks. A lookup is two binary searches, and an insert shifts only one chunk.
+ * Designed for 1,000 changes per second in 100,000 rows.
  */
 export class SortedList<T> {
   readonly #compare: (a: T, b: T) => number
-  /** Never holds an empty chunk. */
+  /** Never contains an empty chunk. */
   #chunks: T[][] = []
   #size = 0
 
-  /** @param compare 0 for the same element only: a total order. */
+  /** @param compare must define a total order */
   constructor(compare: (a: T, b: T) => number) {
     this.#compare = compare
   }
@@ -20,7 +19,7 @@ export class SortedList<T> {
     return this.#size
   }
 
-  /** Takes the place of an element that compares as 0. */
+  /** Replaces any element that compares equal. */
   insert(element: T): void {
     const at = this.#chunkOf(element)
     const chunk = this.#chunks[at]
@@ -39,7 +38,7 @@ export class SortedList<T> {
     if (chunk.length > largest) this.#chunks.splice(at + 1, 0, chunk.splice(largest / 2))
   }
 
-  /** Removes the element that compares as 0; false when there is none. */
+  /** Returns false if no element compares equal. */
   remove(element: T): boolean {
     const at = this.#chunkOf(element)
     const chunk = this.#chunks[at]
@@ -72,7 +71,7 @@ export class SortedList<T> {
     for (const chunk of this.#chunks) yield* chunk
   }
 
-  /** The last chunk that begins at or before the element, else the first. */
+  /** Returns the index of the last chunk that starts at or before the element, or 0. */
   #chunkOf(element: T): number {
     let low = 0
     let high = this.#chunks.length - 1

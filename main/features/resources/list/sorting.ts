@@ -12,9 +12,9 @@ export interface Sort {
 type Compare = (a: StoredRow, b: StoredRow) => number
 
 /**
- * A total order of rows: by the sort, then by namespace, name and context, ascending. An unknown
- * column counts as Name. Ages ascend from the youngest, and what has no value comes last either way.
- * @param numberOf of a column that the server does not send; it must not change while the order is in use
+ * Returns a total order: by the sort column, then namespace, name and context. An unknown column sorts by
+ * name. Ascending age means youngest first. Missing values always sort last.
+ * @param getMetric values for a metric column; they must not change while the comparator is in use
  */
 export function rowOrder(sort: Sort, numberOf: ((row: StoredRow) => number | null) | null = null): Compare {
   const sign = sort.descending ? -1 : 1
@@ -58,7 +58,7 @@ const worstFirst = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, heal
 const severityOf = ({ health }: StoredRow): number | null => (health?.state ? worstFirst[health.state] : null)
 
 function columnOrder(key: string, sign: number): Compare {
-  // A view has few stores; their columns are looked up once each.
+  // Cache the column index for each store.
   const places = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
   const indexOf = (store: RowStore): number => {
     const known = places.get(store)
@@ -75,13 +75,13 @@ function columnOrder(key: string, sign: number): Compare {
     return row.store.columns[index]?.type === 'date' ? dateValue(cell) : cellValue(cell, isQuantity)
   }
   return (a, b) =>
-    // Of several stores some may not have the column: theirs come last, as what has no value does.
+    // Rows from a store without the column sort last, like missing values.
     indexOf(a.store) < 0 && indexOf(b.store) < 0
       ? sign * compareNatural(a.name, b.name)
       : compareValues(valueIn(a), valueIn(b), sign)
 }
 
-/** Youngest first: the order of ages is the reverse of the order of times. */
+/** Negated, because a later timestamp means a smaller age. */
 const ageOf = (created: number): number | null => (created === 0 ? null : -created)
 const dateValue = (cell: Cell): number | null => (typeof cell === 'number' ? ageOf(cell) : null)
 
@@ -93,7 +93,7 @@ function cellValue(cell: Cell, isQuantity: boolean): number | string | null {
   return (isQuantity ? quantityNumber(text) : null) ?? parseAge(text) ?? text
 }
 
-/** Numbers before text, and nothing last, whichever way the rest goes. */
+/** Numbers sort before strings when ascending. Null always sorts last. */
 function compareValues(a: number | string | null, b: number | string | null, sign: number): number {
   if (a === null || b === null) return a === b ? 0 : a === null ? 1 : -1
   if (typeof a === 'number') return typeof b === 'number' ? sign * (a - b) : -sign

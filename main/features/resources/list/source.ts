@@ -7,7 +7,7 @@ import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
 import type { RowListener, RowStore } from './rowStore.ts'
 
-/** What the views of a process share. */
+/** Dependencies shared by all views. */
 export interface TableEnvironment {
   readonly contexts: OpenContexts
   readonly watches: Watches
@@ -15,7 +15,6 @@ export interface TableEnvironment {
   readonly stores: StoreKind<RowStore>
 }
 
-/** Told of rows, and of stores that come and go with all their rows. */
 export interface SourceListener extends RowListener {
   opened(store: RowStore): void
   closed(store: RowStore): void
@@ -28,13 +27,13 @@ interface Share {
   release(): void
 }
 
-/** A context that is not open may be opened any time, and nothing tells. */
+/** There is no event for a context opening, so poll for it. */
 const lookAgain = 500
 
 /**
- * One context and scope of a view. It waits for the context to be open, follows it when it is
- * closed and opened again, reads single namespaces where all of them are denied, and takes the
- * version of the kind that this server serves where it does not know the one that was asked for.
+ * Supplies a view's rows for one context and namespace. Waits for the context to open and reconnects if it
+ * reopens. Falls back to individual namespaces if a cluster-wide list is forbidden, and to another API
+ * version if the requested one is not served.
  */
 export class ViewSource {
   readonly #environment: TableEnvironment
@@ -42,7 +41,7 @@ export class ViewSource {
   readonly #target: WatchTarget
   readonly #listener: SourceListener
   #unfollow: readonly Unsubscribe[] = []
-  /** What is read: the target in a version that is served. */
+  /** The target, with a version that the server supports. */
   #served: WatchTarget
   #share: Share | null = null
   #fallback: NamespaceFallback<Share> | null = null
@@ -61,11 +60,11 @@ export class ViewSource {
     this.#listener = listener
   }
 
-  /** Begins; the listener may be told of rows at once. */
+  /** May call the listener synchronously. */
   open(): void {
     try {
       const api = this.#environment.contexts.get(this.#context)
-      // A client that was closed is not taken again; its successor will be another one.
+      // A closed client is never reused, so wait for its replacement.
       if (api.session.state.get().phase !== 'closed') {
         this.#follow(api)
         return
@@ -103,7 +102,7 @@ export class ViewSource {
   #follow(api: ApiClient): void {
     this.#unfollow = [
       api.session.state.subscribe(({ phase }) => phase === 'closed' && this.#begin()),
-      // Servers are upgraded, and discovery may come after the first request.
+      // Discovery can arrive late or change after a server upgrade.
       api.discovery.subscribe(() => {
         if (resourceKey(servedAs(api, this.#target.resource)) !== resourceKey(this.#served.resource))
           this.#begin()
@@ -154,10 +153,7 @@ export class ViewSource {
   }
 }
 
-/**
- * The resource as this server serves it: in the version that was asked for, else in the one it
- * prefers. An older server has older versions of the same kinds.
- */
+/** Falls back to the preferred version if the requested one is not served, as on an older server. */
 function servedAs(api: ApiClient, wanted: Resource): Resource {
   if (api.find(wanted) !== null) return wanted
   const others = api.discovery

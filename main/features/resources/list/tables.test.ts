@@ -57,7 +57,6 @@ const params = (more: Partial<ViewParams> = {}): ViewParams => ({
   ...more,
 })
 
-/** Takes frames as they come until one of them is as wanted. */
 async function until(
   wanted: (frame: TableFrame) => boolean,
   more: Partial<ViewParams> = {},

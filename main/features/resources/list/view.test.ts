@@ -19,7 +19,7 @@ const columns = ['Name', 'Status', 'Restarts', 'Age'].map(name => ({
   priority: 0,
 }))
 
-/** Time stands still, and what is put off is run by hand. */
+/** A clock that tests advance by hand. */
 class StillClock implements Clock {
   time = Date.parse('2026-06-01T00:00:00Z')
   readonly pending: (() => void)[] = []
@@ -36,7 +36,7 @@ class StillClock implements Clock {
   }
 }
 
-/** Watches whose stores a test feeds itself. */
+/** Exposes its stores so that tests can write to them directly. */
 class HandFed implements Watches {
   fallbackOf = (): undefined => undefined
   readonly openCount = 0
@@ -102,7 +102,7 @@ function item(name: string, more: Partial<Received> = {}): Received {
   }
 }
 
-/** Draws frames as the renderer does: keeps what it has, takes what is new. */
+/** Applies incremental frames like the renderer. */
 class Receiver {
   rows: readonly Row[] = []
   frame: TableFrame | null = null
@@ -315,7 +315,7 @@ describe('frames', () => {
     store.setColumns(columns)
     store.commit()
     for (let index = 0; index < 50; index++) store.put(item(`p${index}`))
-    // The clock stands at the start of a second: four whole ones are behind it.
+    // The clock is at the start of a second, so the window is four seconds long.
     expect(frames.take()?.changesPerSecond).toBe(Math.ceil(50 / 4))
     clock.time += 6000
     for (const run of clock.pending.splice(0)) run()

@@ -26,18 +26,18 @@ export interface ViewSpec {
 export interface ViewOptions {
   readonly environment: TableEnvironment
   readonly slicer: Slicer
-  /** The name under which a context is shown. */
+  /** Returns a context's display name. */
   readonly contextName: (context: ContextId) => string
   readonly contextLabel?: ((context: ContextId) => string) | undefined
-  /** Columns of numbers that the server does not send with the rows. */
+  /** Supplies numeric columns that are not part of the server's rows. */
   readonly numbers?: FollowNumbers | undefined
-  /** Called when something may have changed; as often as it does. */
+  /** Called on every possible change, without throttling. */
   readonly changed: () => void
-  /** Called instead of `changed` when what is said of a source changed. */
+  /** Called instead of `onChange` when a source's status changes. */
   readonly statusChanged?: () => void
 }
 
-/** The filtered and sorted rows of one or several sources, kept current by insertion. */
+/** The filtered and sorted rows of one or more sources, updated incrementally. */
 export class View implements SourceListener {
   readonly #spec: ViewSpec
   readonly #options: ViewOptions
@@ -48,7 +48,7 @@ export class View implements SourceListener {
   #filter: string
   #sort: Sort
   #ordering: Ordering
-  /** Being filled, to take the place of the present one. */
+  /** Replaces `#ordering` once it is filled. */
   #next: Ordering | null = null
   #columns: ViewColumns | null = null
   #rateTimer: Timer | null = null
@@ -67,12 +67,12 @@ export class View implements SourceListener {
     for (const source of this.#sources) source.open()
   }
 
-  /** True while a new filter or order is being worked out. */
+  /** True while a new filter or sort is being applied. */
   get isArranging(): boolean {
     return this.#next !== null
   }
 
-  /** True when all there is to see is seen: each source has its rows, or has said why not. */
+  /** True once every source has loaded or failed and the rows are sorted. */
   get isSettled(): boolean {
     const isComplete = this.statuses.every(
       ({ status }) => status.phase !== 'waiting' && status.phase !== 'loading',
@@ -80,7 +80,7 @@ export class View implements SourceListener {
     return isComplete && !this.isArranging && this.#ordering.isFilled
   }
 
-  /** True when what can be had now is there: sources that wait for their connection do not count beside others. */
+  /** Like `isSettled`, but ignores sources that are waiting for a connection, unless all are. */
   get isAtHand(): boolean {
     const phases = this.statuses.map(({ status }) => status.phase).filter(phase => phase !== 'waiting')
     const isComplete = phases.length > 0 && phases.every(phase => phase !== 'loading')
@@ -159,7 +159,7 @@ export class View implements SourceListener {
     this.columnsChanged()
   }
 
-  /** The present order may depend on columns that are no more: it begins anew, in place. */
+  /** Rebuilds the ordering immediately, because it may depend on a removed column. */
   columnsChanged(): void {
     this.#columns = null
     this.#next?.cancel()
@@ -211,7 +211,7 @@ export class View implements SourceListener {
     )
   }
 
-  /** Works out a new order beside the present one and then puts it in its place. */
+  /** Builds a new ordering in the background, then swaps it in. */
   #rearrange(): void {
     this.#next?.cancel()
     const next = this.#emptyOrdering()
@@ -235,7 +235,7 @@ export class View implements SourceListener {
     if (this.#rateTimer === null) this.#watchRate()
   }
 
-  /** The rate falls although nothing happens: this tells. */
+  /** Keeps notifying while the rate decays to zero. */
   #watchRate(): void {
     this.#rateTimer = this.#options.environment.clock.after(1000, () => {
       this.#rateTimer = null
@@ -245,7 +245,7 @@ export class View implements SourceListener {
   }
 }
 
-/** One target for each context and namespace; a source of all namespaces holds the single ones. */
+/** Returns one target per context and namespace, skipping those covered by a cluster-wide source. */
 function targetsOf(spec: ViewSpec) {
   const { labelSelector, fieldSelector } = spec
   const seen = new Set<string>()

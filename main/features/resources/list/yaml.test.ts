@@ -8,7 +8,6 @@ import { YamlCopying, type YamlOptions } from './yaml.ts'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const refOf = (name: string): ObjectRef => ({ resource: pods, namespace: 'shop', name })
 
-/** Contexts whose answers a test gives, one object at a time. */
 function optionsFor(
   answer: (context: string, name: string) => Promise<KubeObject>,
   more: Partial<YamlOptions> = {},

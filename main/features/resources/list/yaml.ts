@@ -9,24 +9,24 @@ export type YamlParams = ParamsOf<Contract['tables.yaml']>
 export interface YamlOptions {
   readonly contexts: OpenContexts
   readonly contextName: (context: ContextId) => string
-  /** An object as it may leave main: without the values of a Secret. */
+  /** Removes Secret values before an object leaves the main process. */
   readonly shareable: (ref: ObjectRef, object: KubeObject) => KubeObject
-  /** Called once for a failure that is a mistake of ours. */
+  /** Called for unexpected errors. */
   readonly onBug?: (error: unknown) => void
-  /** Characters of the whole text at most. */
+  /** Maximum length of the combined text. */
   readonly mostText?: number
 }
 
-/** Requests under way at once: enough to hide the way to the server, too few to be throttled. */
+/** Enough to hide latency without being throttled. */
 const atOnce = 6
-/** A clipboard that holds more is of no use to anyone. */
+/** More than this is impractical to paste. */
 const mostText = 10_000_000
 
 type Answer =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
-/** Fetches objects one by one and puts them together as documents of one YAML text. */
+/** Fetches objects individually and joins them into multi-document YAML. */
 export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>, YamlCopy> {
   readonly #objects: YamlParams['objects']
   readonly #options: YamlOptions
@@ -62,7 +62,7 @@ export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>,
   }
 
   update(): void {
-    // Nothing of it changes while it runs.
+    // This stream has no parameters to update.
   }
 
   close(): void {
@@ -108,7 +108,7 @@ export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>,
   }
 }
 
-/** A name may hold anything; a comment ends with its line. */
+/** Replaces line breaks so that a context name cannot escape the comment. */
 function commentOf(context: string): string {
   return `# context: ${context.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`
 }

@@ -1,4 +1,3 @@
-/** What is written for debugging is never without somebody who can take it away again. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -23,9 +22,9 @@ let folder: string
 let server: TestServer
 let session: OpenedSession
 let terminals: Terminals
-/** Called with the write itself, not with its dry run; answers it in its own time. */
+/** Handles the real write, but not its dry run. */
 let onWrite: (answer: (uid: string) => void, cut: () => void) => void
-/** Whether the pod is there for who reads it. */
+/** Whether GET and DELETE requests find the Pod. */
 let isThere: boolean
 
 beforeEach(async () => {

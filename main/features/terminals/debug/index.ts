@@ -13,7 +13,7 @@ import { type Planned, planDebug } from './plan.ts'
 import { waitRunning } from './waitRunning.ts'
 
 interface DebuggingOptions {
-  /** Of a context that is open and not protected. @throws AppError */
+  /** @throws AppError if the context is not open or is read-only */
   readonly writable: (context: ContextId, purpose: string) => ApiClient
   readonly registry: Registry
   readonly clock: Clock
@@ -25,16 +25,16 @@ interface Debugging {
   readonly handlers: Pick<HandlersOf<'terminals'>, Names>
 }
 
-/** A pod that a node terminal made, until it is removed. */
+/** A node debug Pod that has not been deleted yet. */
 interface Left {
   readonly pod: LeftPod
-  /** Empty where the answer to its creation was lost. */
+  /** Empty if the create response was lost. */
   readonly uid: string
 }
 
 const mostPlans = 20
 
-/** Plans what debugging writes, writes what the user agreed to, and takes it away again. */
+/** Handlers that preview and create debug containers and Pods, and delete leftover Pods. */
 export function createDebugging({ writable, registry, clock }: DebuggingOptions): Debugging {
   const plans = new Map<string, Planned>()
   const left = new Map<string, Left>()
@@ -49,7 +49,7 @@ export function createDebugging({ writable, registry, clock }: DebuggingOptions)
   const open = async (planned: Planned, size: { columns: number; rows: number }): Promise<string> => {
     const { context, target, purpose, write, namespace, pod } = planned
     const api = writable(context, purpose)
-    // What is written must not be without its terminal.
+    // Reserve a slot first, so that the write never succeeds without a terminal.
     const release = registry.reserve()
     try {
       const made = readPodForm(await agreed(api, write, purpose))
@@ -80,7 +80,7 @@ export function createDebugging({ writable, registry, clock }: DebuggingOptions)
       'terminals.openDebug': async ({ plan, ...size }) => {
         const planned = plans.get(plan)
         if (planned === undefined) throw noPlan()
-        // A plan is good for one try: what it found may have changed.
+        // Plans are single-use, because the cluster may have changed since the preview.
         plans.delete(plan)
         return { id: await open(planned, size) }
       },
@@ -96,7 +96,7 @@ export function createDebugging({ writable, registry, clock }: DebuggingOptions)
   }
 }
 
-/** Whether a write may have been carried out all the same: nobody said that it was not. */
+/** Whether the write may have succeeded despite the error. */
 function mayBeDone(error: unknown): error is AppError {
   return isAppError(error) && ['unreachable', 'serverFault', 'cancelled'].includes(error.body.kind)
 }
@@ -125,7 +125,10 @@ function debugOrigin(planned: Planned, writable: DebuggingOptions['writable'], c
   }
 }
 
-/** Sends what the user saw and agreed to: the only place where a consent is made. @throws AppError */
+/**
+ * Sends a write that the user confirmed. This is the only place that creates a consent.
+ * @throws AppError
+ */
 async function agreed({ session }: ApiClient, write: ConsentedRequest, purpose: string): Promise<unknown> {
   const consent = consentTo(write, purpose)
   const answer = await session.request({ ...write, purpose, consent, whenThrottled: 'fail' })
@@ -141,12 +144,12 @@ async function remove(
   const purpose = `delete pod ${pod} in namespace ${namespace}`
   const api = writable(context, purpose)
   try {
-    // Nothing else has the name that was made for it.
+    // The generated name is unique, so it is safe to look up the UID by name.
     const uid = left.uid === '' ? (await readPod(api, { namespace, pod }, signal)).metadata.uid : left.uid
     const body = JSON.stringify({ preconditions: { uid } })
     await agreed(api, { method: 'DELETE', path: podPath({ namespace, pod }), body }, purpose)
   } catch (error) {
-    // Gone already, or another pod of that name: the one that is meant is not there.
+    // NotFound or a UID conflict means that the Pod is already deleted.
     if (!isAppError(error) || (error.body.kind !== 'gone' && error.body.kind !== 'conflict')) throw error
   }
 }

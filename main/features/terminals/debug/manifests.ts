@@ -4,7 +4,7 @@ import type { DebugTarget } from '#shared/ipc/index.ts'
 type Profile = DebugTarget['profile']
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
 
-/** Profiles of debugging. Source: k8s.io/kubectl 1.36, pkg/cmd/debug/profiles.go, without the deprecated `legacy`. */
+/** Debug profiles, except the deprecated `legacy`. Source: k8s.io/kubectl 1.36, pkg/cmd/debug/profiles.go. */
 const profiles: Readonly<
   Record<
     Profile,
@@ -37,7 +37,7 @@ function both(context: V1SecurityContext): (typeof profiles)[Profile] {
   return { ofContainer: context, ofNode: context, sharesHost: false, mountsRoot: false }
 }
 
-/** What is merged into a pod to add a container to it (strategic merge, by the container's name). */
+/** Builds the strategic merge patch that adds an ephemeral container. */
 export function containerPatch(
   target: Target<'container'>,
   name: string,
@@ -45,7 +45,7 @@ export function containerPatch(
 ): { metadata: V1ObjectMeta; spec: Partial<V1PodSpec> } {
   const { ofContainer } = profiles[target.profile]
   return {
-    // Another pod of the same name is not meant.
+    // The UID prevents patching a recreated Pod with the same name.
     metadata: { uid },
     spec: {
       ephemeralContainers: [
@@ -61,7 +61,6 @@ export function containerPatch(
 
 export const nodeContainer = 'debugger'
 
-/** The pod that looks into a node. */
 export function nodePod(target: Target<'node'>, name: string): V1Pod {
   const { ofNode, sharesHost, mountsRoot } = profiles[target.profile]
   return {
@@ -93,7 +92,7 @@ function interactive({ image, command }: DebugTarget, name: string): V1Container
   return { name, image, stdin: true, tty: true, ...(command.length === 0 ? {} : { command }) }
 }
 
-/** In a sentence or two: what is written where, and what of it stays. */
+/** Describes what will be created and what remains afterward. */
 export function summaryOf(target: DebugTarget, name: string): string {
   if (target.kind === 'container') {
     const sees = target.target === '' ? '' : `, sharing the process namespace of container ${target.target}`
@@ -108,11 +107,14 @@ export function summaryOf(target: DebugTarget, name: string): string {
   return `Creates Pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${has} You will be asked whether to delete the Pod when you close the terminal.`
 }
 
-/** Letters that make no words and no doubt. Source: apimachinery, pkg/util/rand. */
+/** No vowels or ambiguous characters. Source: apimachinery, pkg/util/rand. */
 const letters = 'bcdfghjklmnpqrstvwxz2456789'
 const longestName = 253
 
-/** A name that nothing else has. @param random numbers in [0, 1) */
+/**
+ * Appends a random suffix, like `generateName`.
+ * @param random returns numbers in [0, 1)
+ */
 export function uniqueName(beginning: string, random: () => number): string {
   const suffix = Array.from({ length: 5 }, () => letters[Math.floor(random() * letters.length)]).join('')
   const head = beginning.slice(0, longestName - suffix.length - 1).replace(/[-.]+$/, '')

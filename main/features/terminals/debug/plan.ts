@@ -7,7 +7,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { podPath, readPod } from '../pod.ts'
 import { containerPatch, nodeContainer, nodePod, summaryOf, uniqueName } from './manifests.ts'
 
-/** A plan with what it takes to carry it out. */
+/** A debug plan and the request that executes it. */
 export interface Planned {
   readonly plan: DebugPlan
   readonly context: ContextId
@@ -15,7 +15,7 @@ export interface Planned {
   readonly namespace: string
   readonly pod: string
   readonly container: string
-  /** What is written once the user agreed. */
+  /** Sent after the user confirms. */
   readonly write: Write
   readonly purpose: string
 }
@@ -31,9 +31,9 @@ interface Draft extends Omit<Planned, 'plan' | 'context'> {
 }
 
 /**
- * Says what debugging would write and what the server makes of it, by a dry run.
- * @param random numbers in [0, 1)
- * @throws AppError where the pod cannot be read
+ * Builds the debug request and previews it with a dry run.
+ * @param random returns numbers in [0, 1)
+ * @throws AppError if the Pod cannot be read
  */
 export async function planDebug(
   api: ApiClient,
@@ -115,7 +115,7 @@ function problemOf(problem: AppErrorBody): Pick<DebugPlan, 'warnings' | 'problem
   return { warnings: problem.warnings ?? [], problem }
 }
 
-/** Of a pod that was there already only the container that comes to it; of a new one all but who owns what. */
+/** Returns only the added container for an existing Pod, or the new Pod without managedFields. */
 function shown(made: unknown, target: DebugTarget, name: string): unknown {
   if (typeof made !== 'object' || made === null) return made
   if (target.kind === 'container') {

@@ -3,11 +3,11 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { type Pod, type PodPlace, readPod, stateOf, waitingInWords } from '../pod.ts'
 
-/** An image of some hundred megabytes has to come first. */
+/** Long enough to pull an image of several hundred megabytes. */
 const patienceMillis = 120_000
 const pauseMillis = 400
 
-/** Reasons with which a kubelet says that a container will not start as it is. */
+/** Waiting reasons that mean the container will not start without a change. */
 const hopeless = new Set([
   'ImagePullBackOff',
   'InvalidImageName',
@@ -23,14 +23,13 @@ interface Waiting {
   readonly place: PodPlace
   readonly container: string
   readonly clock: Clock
-  /** Told in a sentence what is waited for. */
   readonly report: (progress: string) => void
   readonly signal: AbortSignal
 }
 
 /**
- * Waits until a container runs, two minutes at most.
- * @throws AppError with the node's own reason where it will not; `ContainerEnded` where it is over already
+ * Waits up to two minutes for a container to run.
+ * @throws AppError with the kubelet's reason if it cannot start, or `ContainerEnded` if it has exited
  */
 export async function waitRunning({ api, place, container, clock, report, signal }: Waiting): Promise<Pod> {
   const until = clock.elapsed() + patienceMillis

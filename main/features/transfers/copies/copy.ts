@@ -3,10 +3,9 @@ import type { LocalPlaces } from '../local/paths.ts'
 import type { Container } from '../remote/command.ts'
 import type { TarError } from '../remote/tarErrors.ts'
 
-/** A copy as it is asked for, and who is told how it gets on. */
 export interface Copy {
   readonly container: Container
-  /** Absolute, in the container or on this machine; there `~/` stands for the home folder. */
+  /** An absolute container or local path. Local paths may start with `~/`. */
   readonly source: string
   readonly destination: string
   readonly mayOverwrite: boolean
@@ -16,16 +15,16 @@ export interface Copy {
 }
 
 export interface Progress {
-  /** The paths as they turned out to be. */
+  /** Reports the resolved paths. */
   readonly onPaths: (paths: { readonly source?: string; readonly destination?: string }) => void
   readonly onTotal: (bytes: number) => void
   readonly onBytes: (bytes: number) => void
-  /** One more file, folder or link was copied. */
+  /** Called for each copied file, folder or link. */
   readonly onEntry: () => void
   readonly onRefused: (path: string, why: string) => void
 }
 
-/** Does what concerns this machine alone; its errors come in words. @throws AppError */
+/** Converts local file system errors to AppErrors. */
 export async function onThisMachine<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work()
@@ -51,7 +50,7 @@ const words: Readonly<Record<string, string>> = {
   ENOENT: 'a file or folder no longer exists.',
 }
 
-/** A program of the container that ended with a failure. */
+/** Builds the error for a command that failed in the container. */
 export function remoteFailure(
   { container }: Pick<Copy, 'container'>,
   doing: string,
@@ -73,7 +72,6 @@ export function remoteFailure(
   })
 }
 
-/** `what` is said of a path of the container. */
 export function wrongPath({ container }: Pick<Copy, 'container'>, path: string, what: string): AppError {
   return new AppError({
     kind: 'invalid',

@@ -2,13 +2,13 @@ import { setTimeout } from 'node:timers/promises'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { type Container, run } from '../remote/command.ts'
 
-/** A lost connection is back soon, or else for long. */
+/** A lost connection usually recovers quickly or stays down, so retry only briefly. */
 const pausesMillis = [0, 300, 1500]
 const longestMillis = 5000
 
 /**
- * Removes what is left of a copy that failed.
- * @returns the error, with a word on the draft where it could not be removed
+ * Removes the staging folder of a failed upload.
+ * @returns the original error, with an added cause if the folder could not be removed
  */
 export async function withoutDraft(container: Container, draft: string, error: unknown): Promise<unknown> {
   for (const pause of pausesMillis) {
@@ -16,7 +16,7 @@ export async function withoutDraft(container: Container, draft: string, error: u
     if (container.session.state.get().phase === 'closed') break
     try {
       const signal = AbortSignal.timeout(longestMillis)
-      // The process that was ended may still be writing.
+      // This can fail while the aborted process is still writing.
       const { code } = await run(container, ['rm', '-rf', '--', draft], { signal })
       if (code === 0) return error
     } catch (failure) {

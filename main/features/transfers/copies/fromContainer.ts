@@ -16,18 +16,16 @@ import { rulesOf } from '../unpack/rules.ts'
 import { Unpacking } from '../unpack/unpacking.ts'
 import { type Copy, localFailure, onThisMachine, remoteFailure, wrongPath } from './copy.ts'
 
-/** How the content of a path is had. */
 interface Way {
   readonly command: readonly string[]
-  /** Name of the top in the archive, empty where entries are named from it on. Null: the bytes are no archive. */
+  /** Name of the archive's root entry. Empty if entries are relative to the root, or null for a raw file. */
   readonly top: string | null
-  /** Prints sizes that make the whole, one a line. Null where the archive's first entry is all there is. */
+  /** Prints one file size per line. Null if the size comes from the archive's only entry. */
   readonly size: readonly string[] | null
 }
 
 /**
- * Copies out of a container. Made under a name of its own beside the destination, in a folder that nobody
- * else may enter, and moved when it is whole.
+ * Downloads into a private staging folder next to the destination, then moves the result into place.
  * @throws AppError
  */
 export async function copyFromContainer(copy: Copy): Promise<void> {
@@ -52,7 +50,7 @@ async function wayTo(copy: Copy): Promise<Way> {
   const { container, source, signal } = copy
   const [parent, name] = [posix.dirname(source), posix.basename(source)]
   const found = await look(container, [source], signal)
-  // Without a shell there may still be a tar; it says itself what is not there.
+  // A container without a shell may still have tar, which reports missing paths itself.
   if (found === null) return { command: ['tar', 'cf', '-', '-C', parent, '--', name], top: name, size: null }
   switch (found.paths[0]?.kind) {
     case 'folder':
@@ -69,7 +67,7 @@ async function wayTo(copy: Copy): Promise<Way> {
   }
 }
 
-/** The program that the shell found: runtimes may look elsewhere. */
+/** Resolves the program through the shell, because the runtime may search a different path. */
 function byShell(...command: readonly string[]): readonly string[] {
   return ['sh', '-c', 'exec "$@"', 'sh', ...command]
 }
@@ -125,7 +123,7 @@ async function fetchArchive(
       await unpacking.add(item)
     }
   } catch (error) {
-    // Why it was cut off is told by how the process ended.
+    // The exit status below explains why the archive was truncated.
     if (!(error instanceof CutOff)) throw localFailure(error)
   }
   const { code } = await process.exit

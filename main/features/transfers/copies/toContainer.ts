@@ -21,7 +21,7 @@ import {
 } from './copy.ts'
 import { withoutDraft } from './draft.ts'
 
-/** Name of the copy within its draft folder. */
+/** Name of the uploaded file or folder inside the staging folder. */
 const inner = 'copy'
 
 const receiveTar = `
@@ -35,7 +35,10 @@ mkdir -m 700 -- "$1" || exit 70
 cat > "$1/${inner}" || exit 71
 chmod "$2" "$1/${inner}"`
 
-/** Moves the finished copy to its name; a folder that is there is filled. 17 and 18: something else is there. */
+/**
+ * Moves the upload into place, merging into an existing folder. Exits with 17 if the destination exists, or
+ * 18 on a file/folder mismatch.
+ */
 const place = `
 draft=$1 final=$2 may=$3
 if [ -e "$final" ] || [ -L "$final" ]; then
@@ -50,7 +53,7 @@ fi
 mv -f -- "$draft/${inner}" "$final" && rm -rf -- "$draft"`
 
 /**
- * Copies into a container. Made in a draft folder beside the destination, and moved when it is whole.
+ * Uploads into a staging folder next to the destination, then moves the result into place.
  * @throws AppError
  */
 export async function copyToContainer(copy: Copy): Promise<void> {
@@ -70,7 +73,7 @@ export async function copyToContainer(copy: Copy): Promise<void> {
   }
 }
 
-/** Where it goes: into the folder when one is named, as with `cp`. */
+/** Like `cp`, copies into the destination if it is a folder. */
 async function target(copy: Copy, name: string, status: Stats) {
   const { container, destination, signal, mayOverwrite } = copy
   const parent = posix.dirname(destination)
@@ -125,7 +128,7 @@ async function send(draft: string, source: string, { copy, hasTar, status }: Sen
   }
 }
 
-/** False where the process took no more: how it ended says why. */
+/** Returns false if the process stopped accepting input. Its exit status has the reason. */
 async function pour(content: AsyncIterable<Uint8Array>, process: RemoteProcess): Promise<boolean> {
   try {
     return await onThisMachine(async () => {
@@ -140,7 +143,7 @@ async function pour(content: AsyncIterable<Uint8Array>, process: RemoteProcess):
       return true
     })
   } catch (error) {
-    // Left open, the other end would wait for more.
+    // Otherwise the remote process would keep waiting for input.
     process.close()
     throw error
   }

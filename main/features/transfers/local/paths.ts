@@ -7,11 +7,11 @@ import { alreadyThere, kindAt } from '../unpack/place.ts'
 export interface LocalPlaces {
   /** The user's home folder. */
   readonly home: string
-  /** Files and folders that no copy may change: settings, kubeconfigs. */
+  /** Paths that a transfer must never modify, such as settings and kubeconfigs. */
   readonly guarded: () => readonly string[]
 }
 
-/** Where a copy goes, its links followed up to the last folder. */
+/** A download destination, with symlinks in its parent folder resolved. */
 export interface LocalTarget {
   readonly file: string
   readonly folder: string
@@ -20,8 +20,8 @@ export interface LocalTarget {
 }
 
 /**
- * Where a copy of something named `name` goes: into the folder when one is written, as with `cp`.
- * @throws AppError where nothing can be written there, or something is there that must stay
+ * Like `cp`, appends `name` if the destination is a folder.
+ * @throws AppError if the destination is not writable or must not be overwritten
  */
 export async function localTarget(
   written: string,
@@ -65,7 +65,7 @@ async function writableFolder(folder: string): Promise<string> {
   }
 }
 
-/** Of each guarded path both what is written and where it leads counts. */
+/** Guards each path and its symlink target. */
 async function guardOf(
   guarded: readonly string[],
 ): Promise<Pick<LocalTarget, 'whyGuarded' | 'holdsGuarded'>> {
@@ -80,7 +80,7 @@ async function guardOf(
   }
 }
 
-/** Case is left out of account: it is on most disks of desktops, and nobody has settings of both names. */
+/** Ignores case, like most desktop file systems. */
 function isWithin(file: string, folder: string): boolean {
   const way = path.relative(folder.toLowerCase(), file.toLowerCase())
   return way !== '..' && !way.startsWith(`..${path.sep}`) && !path.isAbsolute(way)

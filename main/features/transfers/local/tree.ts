@@ -3,20 +3,19 @@ import { type FileHandle, lstat, open, opendir, readlink, stat } from 'node:fs/p
 import path from 'node:path'
 import { tarEnd, tarHeader, tarPadding } from '../tar/writer.ts'
 
-/** Told of what is not sent as it is, by its path from the top on. */
+/** Reports a skipped or altered entry, by its path relative to the root. */
 type OnRefused = (path: string, why: string) => void
 
 interface Found {
   readonly file: string
-  /** Names from the top on, joined; empty for the top. */
+  /** Empty for the root. */
   readonly at: string
   readonly status: Stats
 }
 
-/** Bytes read from a file at once. */
 const chunkBytes = 64 * 1024
 
-/** Bytes of content of a file, or of all files of a folder. */
+/** Returns the total size in bytes of a file or folder. */
 export async function sizeOfTree(top: string, signal: AbortSignal): Promise<number> {
   let size = 0
   for await (const { status } of walk(top, signal)) if (status.isFile()) size += status.size
@@ -24,7 +23,7 @@ export async function sizeOfTree(top: string, signal: AbortSignal): Promise<numb
 }
 
 export interface TreeOptions {
-  /** Name of the top in the archive. */
+  /** Name of the root entry in the archive. */
   readonly as: string
   readonly signal: AbortSignal
   readonly onBytes: (bytes: number) => void
@@ -32,7 +31,7 @@ export interface TreeOptions {
   readonly onRefused: OnRefused
 }
 
-/** A file or a folder as a tar. The top may be a link, which is followed; those within are sent as links. */
+/** Streams a file or folder as a tar. Only a symlink at the root is followed. */
 export async function* tarOfTree(top: string, options: TreeOptions): AsyncGenerator<Uint8Array> {
   const { as, signal, onEntry, onRefused } = options
   for await (const found of walk(top, signal, onRefused)) {
@@ -59,7 +58,7 @@ export async function* tarOfTree(top: string, options: TreeOptions): AsyncGenera
   yield tarEnd
 }
 
-/** Folders before what is in them. Holds one open folder for each level. */
+/** Walks in pre-order, keeping one directory handle open per level. */
 async function* walk(top: string, signal: AbortSignal, onRefused?: OnRefused): AsyncGenerator<Found> {
   const visit = async function* (file: string, at: string): AsyncGenerator<Found> {
     signal.throwIfAborted()
@@ -76,12 +75,11 @@ async function* walk(top: string, signal: AbortSignal, onRefused?: OnRefused): A
 
 async function openFile({ file, at }: Found, onRefused: OnRefused): Promise<FileHandle | null> {
   const { O_RDONLY } = constants
-  // What became a pipe since it was looked at would be waited for. Windows has no such flag, and needs none.
+  // Avoid blocking if the file was replaced by a FIFO. Windows neither has nor needs this flag.
   const noWait = (constants as { readonly O_NONBLOCK?: number }).O_NONBLOCK ?? 0
   return await tried(() => open(file, O_RDONLY | noWait), at, onRefused)
 }
 
-/** A file as it is, without a tar around it. */
 export async function* bytesOfFile(
   file: string,
   options: Omit<TreeOptions, 'as'>,
@@ -96,7 +94,7 @@ export async function* bytesOfFile(
   }
 }
 
-/** As many bytes as the file has when it is opened: its size stands before its content. */
+/** Uses the size at open time, because the header precedes the content. */
 async function* contentOf(
   handle: FileHandle,
   header: (size: number) => Uint8Array,
@@ -137,7 +135,7 @@ function* zeros(size: number): Generator<Uint8Array> {
   for (let left = size; left > 0; left -= chunkBytes) yield Buffer.alloc(Math.min(left, chunkBytes))
 }
 
-/** What may not be read is left out, and told. The top itself must be there. */
+/** Reports a file system error and returns null. Errors at the root are thrown. */
 async function tried<T>(
   act: () => Promise<T>,
   at: string,

@@ -13,19 +13,22 @@ export interface Container {
 export interface Ran {
   readonly code: number
   readonly output: Buffer
-  /** Standard error, the last of it where it was long. */
+  /** Standard error. Only the end is kept if it is long. */
   readonly errors: string
-  /** There was more output than was asked for, and the connection was ended. */
+  /** Whether the output exceeded `maxBytes`, which closes the connection. */
   readonly isCut: boolean
 }
 
 export interface RunOptions {
   readonly signal: AbortSignal
-  /** Bytes of output at most. Default 64 KB. */
+  /** Output limit. Defaults to 64 KB. */
   readonly most?: number
 }
 
-/** Starts a command; the connection ends with the signal. @throws AppError */
+/**
+ * Aborting the signal closes the connection.
+ * @throws AppError
+ */
 export function begin(
   { session, namespace, pod, container }: Container,
   command: readonly string[],
@@ -34,7 +37,10 @@ export function begin(
   return exec(session, { namespace, pod, container, command, hasInput, isTty: false }, signal)
 }
 
-/** Runs a command to its end. @throws AppError where it cannot be run or the connection is lost */
+/**
+ * Runs a command to completion.
+ * @throws AppError if it cannot start or the connection is lost
+ */
 export async function run(
   container: Container,
   command: readonly string[],
@@ -57,7 +63,7 @@ export async function run(
   }
 }
 
-/** What a process that is over wrote to standard error, without empty lines. */
+/** Returns a finished process's standard error, without blank lines. */
 export async function errorsOf(process: RemoteProcess): Promise<string> {
   const chunks: Uint8Array[] = []
   for await (const chunk of process.errors) chunks.push(chunk)
@@ -68,7 +74,7 @@ export async function errorsOf(process: RemoteProcess): Promise<string> {
     .join('\n')
 }
 
-/** Whether a command was not run because there is none of its name, or none that runs. */
+/** Whether the command was not found or is not executable. */
 export function isMissing(error: unknown): error is AppError {
   const missing = ['CommandNotFound', 'CommandNotRunnable']
   return isAppError(error) && missing.includes(error.body.reason ?? '')

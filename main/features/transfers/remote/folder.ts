@@ -4,15 +4,14 @@ import { type Container, isMissing, type Ran, run } from './command.ts'
 import { mostFiles, readListing } from './listing.ts'
 import { noShell } from './missing.ts'
 
-/** Of names as long as they may be, so many entries and a little more. */
+/** Enough for `maxListedFiles` entries with maximum-length names. */
 const mostBytes = 4 * 1024 * 1024
 
 /**
- * Lists with what the container has. GNU find tells all at once. Else the shell finds the names, and `stat`
- * of busybox or GNU tells of them; without it their kinds are all there is. No name holds a slash or a zero
- * byte, so these end what could hold anything else.
+ * Uses GNU find if available, then `stat`, then shell tests, which give only the file type. Fields end with a
+ * slash or NUL, the only characters that a file name cannot contain.
  */
-/** 20, 21 and 22: why the folder cannot be entered. */
+/** See `errorsByExitCode` for exit codes 20 to 22. */
 export const listingScript = `
 if [ ! -e "$1" ]; then exit 20; fi
 if [ ! -d "$1" ]; then exit 21; fi
@@ -56,7 +55,10 @@ for f; do
 done
 exit 0`
 
-/** @param folder an absolute path @throws AppError */
+/**
+ * @param folder an absolute path
+ * @throws AppError
+ */
 export async function readFolder(
   container: Container,
   folder: string,

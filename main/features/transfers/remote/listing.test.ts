@@ -17,7 +17,7 @@ afterEach(() => {
   for (const each of [folder, tools]) rmSync(each, { recursive: true, force: true })
 })
 
-/** Runs the script where only some programs are found. */
+/** Runs the script with only the given programs on PATH. */
 function listed(names: readonly string[]) {
   for (const name of names)
     symlinkSync(execFileSync('which', [name]).toString().trim(), path.join(tools, name))

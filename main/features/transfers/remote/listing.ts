@@ -1,19 +1,19 @@
 import type { ContainerFile } from '#shared/ipc/index.ts'
 
-/** Of a folder with more than these no list is shown whole. */
+/** Longer listings are truncated. */
 export const mostFiles = 2000
 
 type FileType = ContainerFile['type']
 
 interface Listing {
   readonly files: readonly ContainerFile[]
-  /** False where it ended in the middle of an entry. */
+  /** False if the output ended in the middle of an entry. */
   readonly isWhole: boolean
 }
 
-/** Reads what the script of `folder.ts` prints. Names may hold anything but a slash and a zero byte. */
+/** Parses the output of `listingScript`. Names can contain any character except a slash or NUL. */
 export function readListing(output: Buffer): Listing {
-  // Bytes one by one, so that names which are no UTF-8 take nothing else with them.
+  // Decode as Latin-1 first, so that invalid UTF-8 in a name cannot corrupt other fields.
   const [form, ...fields] = output.toString('latin1').split('\0')
   if (form === 'find') return readFind(fields)
   const [entries = '', ...links] = fields
@@ -25,7 +25,7 @@ export function readListing(output: Buffer): Listing {
   }
 }
 
-/** `%y%Y %s %T@ %M %f`, then where a link leads: pairs of fields, and one empty one at the end. */
+/** Fields come in pairs: `%y%Y %s %T@ %M %f` and the link target. The last field is empty. */
 function readFind(fields: readonly string[]): Listing {
   const files: ContainerFile[] = []
   for (let at = 0; at + 1 < fields.length && files.length <= mostFiles; at += 2) {
@@ -65,7 +65,7 @@ function readStat(entry: string): readonly ContainerFile[] {
   ]
 }
 
-/** By the highest four bits of a mode. Source: inode(7). */
+/** Keyed by the S_IFMT bits of a mode. Source: inode(7). */
 const formats: Readonly<Record<number, readonly [string, FileType]>> = {
   1: ['p', 'other'],
   2: ['c', 'other'],
@@ -76,7 +76,7 @@ const formats: Readonly<Record<number, readonly [string, FileType]>> = {
   12: ['s', 'other'],
 }
 
-/** As `ls` writes them. */
+/** Formats permissions like `ls -l`. */
 function rightsOf(mode: number): string {
   const special = [0o4000, 0o2000, 0o1000].map(bit => (mode & bit) !== 0)
   return [6, 3, 0]
@@ -89,7 +89,7 @@ function rightsOf(mode: number): string {
     .join('')
 }
 
-/** The kind and the name, where no program tells more. */
+/** The fallback format has only the type and the name. */
 function readTest(entry: string): readonly ContainerFile[] {
   const found = /^(.) (.+)$/s.exec(entry)
   if (found === null) return []
@@ -106,7 +106,7 @@ function readTest(entry: string): readonly ContainerFile[] {
   ]
 }
 
-/** `d` or `-`, the name, a slash, and where it leads. */
+/** Format: `d` or `-`, the name, a slash and the target. */
 function readLink(record: string): readonly [string, Partial<ContainerFile>] {
   const slash = record.indexOf('/')
   const name = textOf(record.slice(1, slash))

@@ -1,6 +1,6 @@
 import { type Container, isMissing, run } from './command.ts'
 
-/** `other`: a device, a pipe, or a link to nowhere. */
+/** `other` is a device, a pipe or a broken symlink. */
 export type RemoteKind = 'folder' | 'file' | 'other' | 'nothing'
 
 export interface Looked {
@@ -9,7 +9,7 @@ export interface Looked {
 }
 
 export interface Look {
-  /** In the order of the paths; links are followed. */
+  /** In request order. Symlinks are followed. */
   readonly paths: readonly Looked[]
   readonly hasTar: boolean
 }
@@ -27,7 +27,10 @@ done
 if command -v tar >/dev/null 2>&1; then echo tar; fi
 exit 0`
 
-/** What is at some paths of a container; null where it has no shell to ask. @throws AppError */
+/**
+ * Checks each path's type and writability. Returns null if the container has no shell.
+ * @throws AppError
+ */
 export async function look(
   container: Container,
   paths: readonly string[],

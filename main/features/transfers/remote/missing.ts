@@ -1,7 +1,6 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { Container } from './command.ts'
 
-/** A container out of which nothing can be read, for want of any program to do it. */
 export function noShell({ session, pod, container }: Container, wish: string): AppError {
   return new AppError({
     kind: 'invalid',

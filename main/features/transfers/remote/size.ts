@@ -1,9 +1,6 @@
 import { begin, type Container } from './command.ts'
 
-/**
- * Adds up what a command prints, one size a line, and tells the sum at the end. Where it fails nothing is told: a
- * copy without a known whole is a copy all the same.
- */
+/** Runs a command that prints one size per line, and reports the sum. */
 export async function followSize(
   container: Container,
   command: readonly string[],
@@ -23,6 +20,6 @@ export async function followSize(
     process.close()
     if (!signal.aborted && Number.isSafeInteger(sum)) onTotal(sum)
   } catch {
-    // Told by the copy itself, if it matters.
+    // The total is only used for progress. The transfer reports any error that affects it.
   }
 }

@@ -1,18 +1,21 @@
 export interface TarError {
-  /** As tar names it; empty where it names none. */
+  /** Empty if the message has no path. */
   readonly path: string
   readonly why: string
 }
 
-/** `tar: ./a: Cannot open: Permission denied` of GNU, `tar: can't open './a': Permission denied` of busybox. */
+/**
+ * BusyBox: `tar: can't open './a': Permission denied`
+ * GNU: `tar: ./a: Cannot open: Permission denied`
+ */
 const forms = [
   /^tar: (?:can't|cannot|couldn't) \w+ '?(?<path>.+?)'?: (?<why>[^:]+)$/,
   /^(?:tar: )?(?<path>.+?): (?<why>.+)$/,
 ]
-/** Said besides, of no entry. */
+/** Messages that are not about a specific entry. */
 const noise = /Removing leading|Exiting with failure status|error exit delayed|Error is not recoverable/
 
-/** What tar complained of while it went on. */
+/** Parses tar's stderr into per-entry errors. */
 export function tarErrors(text: string): readonly TarError[] {
   return text
     .split('\n')

@@ -1,6 +1,6 @@
 export const blockBytes = 512
 
-/** Bytes after a content of this size up to the next block. */
+/** Returns the padding needed to reach the next block boundary. */
 export function paddingAfter(size: number): number {
   return (blockBytes - (size % blockBytes)) % blockBytes
 }
@@ -21,10 +21,10 @@ export const fields = {
 } as const
 export type Field = keyof typeof fields
 
-/** GNU's own magic, with which names are bytes of any kind and numbers may be binary. */
+/** The GNU format allows arbitrary bytes in names and base-256 numbers. */
 export const gnuMagic = Buffer.from('ustar  \0', 'latin1')
 
-/** Sum of all bytes of a header, its own field counted as spaces. */
+/** Sums the header's bytes, treating the checksum field as spaces. */
 export function checksumOf(block: Buffer): number {
   const [from, length] = fields.checksum
   let sum = 0x20 * length

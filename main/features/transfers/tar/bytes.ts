@@ -1,7 +1,6 @@
-/** Thrown when a stream ends in the middle of something that was to come whole. */
 export class CutOff extends Error {}
 
-/** Bytes of a stream, taken in pieces of one's own choice. Holds no more than one chunk. */
+/** Reads arbitrary byte counts from a stream, buffering at most one chunk. */
 export class ByteSource {
   readonly #chunks: AsyncIterator<Uint8Array>
   #rest: Buffer = Buffer.alloc(0)
@@ -10,7 +9,7 @@ export class ByteSource {
     this.#chunks = source[Symbol.asyncIterator]()
   }
 
-  /** The next bytes, at most so many; null at the end. */
+  /** Returns null at the end of the stream. */
   async some(most: number): Promise<Buffer | null> {
     while (this.#rest.length === 0) {
       const { done, value } = await this.#chunks.next()
@@ -22,7 +21,10 @@ export class ByteSource {
     return taken
   }
 
-  /** So many bytes; null when the stream has ended before the first. @throws CutOff */
+  /**
+   * Returns null if the stream has already ended.
+   * @throws UnexpectedEofError if it ends partway
+   */
   async whole(size: number): Promise<Buffer | null> {
     const whole = Buffer.allocUnsafe(size)
     let length = 0
@@ -42,18 +44,17 @@ export class ByteSource {
     return new Part(this, size)
   }
 
-  /** @throws CutOff */
+  /** @throws UnexpectedEofError */
   async skip(size: number): Promise<void> {
     for await (const _ of this.part(size));
   }
 
-  /** Stops the source. */
   async close(): Promise<void> {
     await this.#chunks.return?.()
   }
 }
 
-/** The next bytes of a source, of which it is known how many were not taken yet. */
+/** A fixed-length section of a source that tracks how many bytes are unread. */
 export class Part implements AsyncIterable<Uint8Array> {
   readonly #bytes: ByteSource
   #left: number
@@ -67,7 +68,7 @@ export class Part implements AsyncIterable<Uint8Array> {
     return this.#left
   }
 
-  /** @throws CutOff */
+  /** @throws UnexpectedEofError */
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
     while (this.#left > 0) {
       const chunk = await this.#bytes.some(this.#left)

@@ -1,9 +1,9 @@
 import { blockBytes, checksumOf, type Field, fields, gnuMagic } from './blocks.ts'
 
 export interface Header {
-  /** The letter of the type; `0` for the old form of a file. */
+  /** The typeflag. The legacy NUL flag is normalized to `0`. */
   readonly type: string
-  /** Bytes as they are. */
+  /** Not decoded. */
   readonly name: Buffer
   readonly target: Buffer
   readonly mode: number
@@ -12,7 +12,7 @@ export interface Header {
   readonly modified: number
 }
 
-/** What a block says as a header; null where it cannot be one. */
+/** Returns null if the block is not a valid header. */
 export function readHeader(block: Buffer): Header | null {
   const size = numberOf(block, 'size')
   const isHeader = numberOf(block, 'checksum') === checksumOf(block)
@@ -48,7 +48,7 @@ function textOf(block: Buffer, field: Field): Buffer {
   return Buffer.from(end < 0 ? bytes : bytes.subarray(0, end))
 }
 
-/** GNU has times where POSIX has the beginning of a long name. */
+/** GNU stores timestamps where POSIX stores the name prefix. */
 function withPrefix(block: Buffer, name: Buffer): Buffer {
   const magic = bytesOf(block, 'magic')
   const isPosix = magic.subarray(0, 5).equals(gnuMagic.subarray(0, 5)) && !magic.equals(gnuMagic)
@@ -56,7 +56,7 @@ function withPrefix(block: Buffer, name: Buffer): Buffer {
   return prefix.length === 0 ? name : Buffer.concat([prefix, Buffer.from('/'), name])
 }
 
-/** Octal digits, or GNU's big-endian form; null where it is no number that can be counted with. */
+/** Parses an octal or GNU base-256 field. Returns null if it is invalid or not a safe integer. */
 function numberOf(block: Buffer, field: Field): number | null {
   const bytes = bytesOf(block, field)
   if (bytes[0] === 0x80) return binaryOf(bytes.subarray(1))

@@ -1,4 +1,4 @@
-/** Records of a PAX header, values as bytes; null where they are not as they must be. Source: POSIX.1-2017, pax. */
+/** Parses the records of a PAX header, or returns null if it is malformed. Source: POSIX.1-2017, pax. */
 export function readPax(bytes: Buffer): ReadonlyMap<string, Buffer> | null {
   const records = new Map<string, Buffer>()
   for (let at = 0; at < bytes.length; ) {

@@ -5,31 +5,30 @@ import { readPax } from './pax.ts'
 
 export interface TarEntry {
   readonly type: 'file' | 'folder' | 'symlink' | 'hardlink' | 'other'
-  /** As the archive has it, which may lead anywhere. */
+  /** Untrusted: may be absolute or contain `..`. */
   readonly path: string
-  /** Where a link leads. */
+  /** The link target. */
   readonly target: string
   readonly mode: number
-  /** Bytes of content. */
   readonly size: number
   /** Milliseconds since the epoch. */
   readonly modified: number
-  /** Why the entry cannot be taken as it is; empty where it can. */
+  /** Why the entry cannot be extracted, or empty. */
   readonly problem: string
-  /** To be read, or left, before the next entry is asked for. Throws where the archive ends before it. */
+  /** Readable only until the next entry is requested. Throws if the archive is truncated. */
   readonly content: AsyncIterable<Uint8Array>
 }
 
-/** `damage`: what came after the last entry was no header. Reading goes on with the next that is one. */
+/** A `damage` item reports an invalid header. Reading resumes at the next valid one. */
 export type TarItem = TarEntry | { readonly type: 'damage' }
 
-/** No path of a system is longer, in bytes, and a PAX header holds little more than two of them. */
+/** Longer than any OS allows. A PAX header contains little more than two paths. */
 const longestName = 64 * 1024
 const longestPax = 1024 * 1024
-/** GNU tar fills its archives up to 10 KB. */
+/** GNU tar normally pads archives to a multiple of 10 KB. */
 const longestFill = 1024 * 1024
 
-/** Headers before an entry that say more of it. */
+/** Values from the GNU long name and PAX headers that precede an entry. */
 interface Announced {
   readonly name?: Buffer
   readonly target?: Buffer
@@ -37,7 +36,7 @@ interface Announced {
   readonly problem?: string
 }
 
-/** Entries of a tar as they come. Holds no more than a header and a chunk of content. */
+/** Streams tar entries, buffering at most one header and one chunk. */
 export class TarReader {
   readonly #bytes: ByteSource
   #hasEnd = false
@@ -46,12 +45,12 @@ export class TarReader {
     this.#bytes = new ByteSource(source)
   }
 
-  /** Whether the mark was seen that stands at the end of a whole archive. */
+  /** Whether the end-of-archive marker was read. */
   get hasEnd(): boolean {
     return this.#hasEnd
   }
 
-  /** @throws CutOff when the source ends in the middle of an entry */
+  /** @throws UnexpectedEofError if the source ends in the middle of an entry */
   async *items(): AsyncGenerator<TarItem> {
     let announced: Announced = {}
     let isLost = false
@@ -65,7 +64,7 @@ export class TarReader {
         }
         emptyBlocks = isEmptyBlock(block) ? emptyBlocks + 1 : 0
         if (emptyBlocks > 0) {
-          // Among what cannot be read they say nothing, unless they are the last.
+          // Within corrupt data, zero blocks mark the end only if nothing follows them.
           if (isLost) continue
           this.#hasEnd = true
           await this.#drain()
@@ -90,14 +89,14 @@ export class TarReader {
     }
   }
 
-  /** What a header says of the entry to come; null where it is an entry itself. */
+  /** Returns null if the header is a regular entry. */
   async #announcement({ type, size }: Header, known: Announced): Promise<Announced | null> {
     if (!['L', 'K', 'x', 'g'].includes(type)) return null
     const longest = type === 'x' ? longestPax : longestName
     const content = type !== 'g' && size <= longest ? await this.#bytes.whole(size) : null
     if (content === null) await this.#bytes.skip(size)
     await this.#bytes.skip(paddingAfter(size))
-    // A header for all entries names no path that is worth having.
+    // Ignore global PAX headers.
     if (type === 'g') return known
     if (content === null) return { ...known, problem: `The tar header is too large (${size} bytes).` }
     if (type === 'L') return { ...known, name: upToZero(content) }
@@ -155,16 +154,16 @@ const types: Readonly<Record<string, TarEntry['type']>> = {
   '1': 'hardlink',
   '2': 'symlink',
   '5': 'folder',
-  // Of a kind that is not read; its content passes.
+  // A GNU sparse file. It is unsupported, so its content is skipped.
   S: 'file',
 }
 
-/** Links, folders, devices and pipes have none, whatever size their header says. */
+/** Links, folders, devices and pipes have no content, regardless of the size field. */
 function hasContent(type: string): boolean {
   return !/[1-6]/.test(type)
 }
 
-/** Null where the PAX header has something else than a size. */
+/** Returns null if the PAX size is invalid. */
 function sizeOf(pax: ReadonlyMap<string, Buffer> | undefined, size: number): number | null {
   const written = pax?.get('size')?.toString('latin1')
   if (written === undefined) return size

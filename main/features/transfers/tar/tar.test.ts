@@ -40,7 +40,6 @@ const names = [
   `deep/${'d'.repeat(90)}/${'e'.repeat(90)}/file`,
 ]
 
-/** In pieces that fall onto no border. */
 async function* inPieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
 }

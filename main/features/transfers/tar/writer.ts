@@ -5,18 +5,18 @@ export interface TarHeader {
   readonly path: string
   readonly target: string
   readonly mode: number
-  /** Bytes of content that follow. */
+  /** Content length in bytes. */
   readonly size: number
   /** Milliseconds since the epoch. */
   readonly modified: number
 }
 
 const letters = { file: '0', symlink: '2', folder: '5' } as const
-/** What GNU tar calls its entries that hold a long name. */
+/** The name of GNU tar's long name entries. */
 const longLink = '././@LongLink'
 const longestOctal = 8 ** 11
 
-/** The headers of an entry, which belongs to whoever unpacks it. Its content and its padding follow. */
+/** Encodes an entry's headers, without an owner. The caller appends the content and padding. */
 export function tarHeader(entry: TarHeader): Buffer {
   const path = Buffer.from(entry.type === 'folder' ? `${entry.path}/` : entry.path)
   const target = Buffer.from(entry.target)
@@ -27,12 +27,11 @@ export function tarHeader(entry: TarHeader): Buffer {
   return Buffer.concat([...longText('L', path), ...longText('K', target), sealed(block, letters[entry.type])])
 }
 
-/** Fills the content of an entry up to the next block. */
 export function tarPadding(size: number): Buffer {
   return Buffer.alloc(paddingAfter(size))
 }
 
-/** What stands at the end of an archive. */
+/** The end-of-archive marker. */
 export const tarEnd: Uint8Array = Buffer.alloc(2 * blockBytes)
 
 function longText(type: string, text: Buffer): readonly Buffer[] {

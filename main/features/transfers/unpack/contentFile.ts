@@ -2,17 +2,17 @@ import { constants } from 'node:fs'
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import type { TarEntry } from '../tar/reader.ts'
 
-/** Blocks of disks are of 4 KB: shorter runs of zeros save nothing. */
+/** Holes smaller than a disk block save no space. */
 const shortestHole = 4096
 const zeros = Buffer.alloc(64 * 1024)
 
 const { O_CREAT, O_EXCL, O_WRONLY } = constants
-// Windows has none, and no links that could be followed either.
+// O_NOFOLLOW is not available on Windows.
 const noFollow = (constants as { readonly O_NOFOLLOW?: number }).O_NOFOLLOW ?? 0
 
 /**
- * Writes a file that was not there before; on a failure it is gone again. Long runs of zeros become holes.
- * The system takes the umask off its mode; setuid, setgid and sticky bits are dropped.
+ * Creates a new file, and removes it on failure. Long runs of zeros are written sparsely. The umask applies,
+ * and the setuid, setgid and sticky bits are dropped.
  */
 export async function writeContent(
   file: string,

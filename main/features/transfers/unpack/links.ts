@@ -1,10 +1,8 @@
 /**
- * Why a link of a copy must not be made; empty where it cannot lead out of the copy.
- *
- * It may go up only at the beginning, and no further than to the top: the folders that it goes up through are
- * real ones. Going down it may pass other links, each of which stays in the copy for the same reason. Going
- * up after that would depend on where those lead: `a -> .` and `b -> a/..` is a way out.
- * @param depth how many folders below the top of the copy the link is; -1 for the top itself
+ * Returns an error message if a symlink could escape the destination, otherwise an empty string.
+ * `..` is allowed only at the start of the target, where it traverses real folders, and only up to the root.
+ * A later `..` could follow another symlink: `a -> .` plus `b -> a/..` would escape.
+ * @param depth number of folders between the root and the link, or -1 if the link is the root
  */
 export function whyNoLink(target: string, depth: number, isWindows: boolean): string {
   if (target === '' || target.includes('\0')) return 'The symlink has an invalid target.'

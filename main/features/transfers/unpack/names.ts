@@ -1,15 +1,13 @@
 import type { DiskRules } from './rules.ts'
 
-/** Where in a copy an entry belongs: the names from its top on, none for the top itself. Or why nowhere. */
+/** Path segments relative to the root (empty for the root itself), or the reason the path is invalid. */
 export type EntryPlace = { readonly parts: readonly string[] } | { readonly why: string }
 
-/** Linux's limits (limits.h), which no other system exceeds by much; in bytes. */
+/** PATH_MAX and NAME_MAX from Linux's limits.h. Other systems allow little more. */
 const longestPath = 4096
 const longestPart = 255
 
-/**
- * @param top name of the entry that is the copy itself; empty where entries are named from it on
- */
+/** @param rootName name of the archive's root entry, or empty if entries are relative to the root */
 export function placeOf(path: string, top: string, rules: Pick<DiskRules, 'isWindows'>): EntryPlace {
   if (path === '') return { why: 'The entry has no name.' }
   if (path.includes('\0')) return { why: 'The name contains a null byte.' }

@@ -3,19 +3,17 @@ import path from 'node:path'
 import { AppError } from '#shared/errors/index.ts'
 
 export interface Placing {
-  /** Files of a folder that is there may be replaced; what else is in it stays. */
+  /** Allows replacing existing files. Other files in an existing folder are kept. */
   readonly mayOverwrite: boolean
-  /** Why a path must not be written to; empty where it may. */
+  /** Returns why a path must not be written, or an empty string. */
   readonly whyGuarded: (file: string) => string
-  /** Whether something below a path must not be written to. */
   readonly holdsGuarded: (folder: string) => boolean
   readonly onRefused: (path: string, why: string) => void
 }
 
 /**
- * Moves a finished copy to its final name, on the same disk: whoever looks sees the whole or nothing. A
- * folder that is there is filled file by file, each whole.
- * @throws AppError `conflict` where something is there that must stay
+ * Renames a finished download into place atomically. An existing folder is merged file by file.
+ * @throws AppError `conflict` if the destination exists and cannot be overwritten
  */
 export async function placeCopy(copy: string, destination: string, placing: Placing): Promise<void> {
   const [from, to] = [await kindAt(copy), await kindAt(destination)]
@@ -27,7 +25,6 @@ export async function placeCopy(copy: string, destination: string, placing: Plac
 interface Move {
   readonly source: string
   readonly target: string
-  /** Path from the top of the copy on. */
   readonly shown: string
   readonly isFolder: boolean
 }
@@ -51,7 +48,7 @@ async function fill(from: string, to: string, at: string, placing: Placing): Pro
   }
 }
 
-/** What is at a path itself, were it a link; null for nothing. */
+/** Does not follow symlinks. Returns null if the path does not exist. */
 export async function kindAt(file: string): Promise<'folder' | 'file' | null> {
   try {
     return (await lstat(file)).isDirectory() ? 'folder' : 'file'

@@ -1,16 +1,17 @@
 import { open, rm, stat } from 'node:fs/promises'
 import path from 'node:path'
 
-/** What names the disk of a folder takes, and what rights new files get there. */
 export interface DiskRules {
   readonly isWindows: boolean
-  /** `A` and `a` are one name, and so may be two spellings of an accent. */
+  /** Such file systems may also ignore Unicode normalization. */
   readonly isCaseBlind: boolean
-  /** Bits that new files do not get. */
   readonly umask: number
 }
 
-/** Tries it out: systems have disks of both kinds. @param folder ours, and empty afterwards as before */
+/**
+ * Probes with a temporary file, because case sensitivity varies by volume.
+ * @param folder a private folder that is safe to write to
+ */
 export async function rulesOf(folder: string): Promise<DiskRules> {
   const probe = path.join(folder, 'probe')
   await (await open(probe, 'wx', 0o777)).close()

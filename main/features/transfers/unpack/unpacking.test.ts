@@ -29,18 +29,18 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 interface Made {
   readonly path: string
-  /** The letter of its type. */
+  /** The tar typeflag. */
   readonly type?: string
   readonly target?: string
   readonly content?: string | Buffer
   readonly mode?: number
-  /** What the header says; the content's own where it says the truth. */
+  /** The size to declare in the header. Defaults to the content length. */
   readonly size?: number
-  /** Raw bytes of a header that stands before it. */
+  /** Raw extended header to put before the entry. */
   readonly before?: Buffer
 }
 
-/** An entry as no honest program writes it. */
+/** Encodes an entry without validation, so that it can be malformed. */
 function made({
   path: name,
   type = '0',
@@ -60,7 +60,6 @@ function made({
   return Buffer.concat([before ?? Buffer.alloc(0), header, bytes, tarPadding(bytes.length)])
 }
 
-/** A header of the letter before an entry, with its content. */
 function announcement(type: string, content: Buffer): Buffer {
   return made({ path: '././@LongLink', type, content })
 }
@@ -103,7 +102,7 @@ async function unpack(
 const top: Made = { path: 'c/', type: '5', mode: 0o755 }
 const last: Made = { path: 'c/last', content: 'the rest goes on' }
 
-/** Every kind of entry that must not be taken, with the words that say why. */
+/** Each case has a label, the entries, the expected reason and optional file system rules. */
 const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][] = [
   ['an absolute path', [{ path: '/outside', content: 'x' }], /absolute/],
   ['a path that goes up', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
@@ -297,7 +296,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
 
 describe('what leads out, or is no file, is refused by name, and the rest goes on', () => {
   it.each(hostile)('%s', async (_, entries, why, rules = {}) => {
-    // Where the name itself is taken, the honest entry is the one that is refused.
+    // If the malicious entry uses the same name, the valid one is skipped instead.
     const refused = await unpack([top, ...entries, last], { ...linux, ...rules })
     expect([...refused.values()].join('\n')).toMatch(why)
     expect(refused.size).toBeLessThanOrEqual(2)

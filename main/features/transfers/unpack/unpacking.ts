@@ -7,30 +7,29 @@ import { placeOf } from './names.ts'
 import type { DiskRules } from './rules.ts'
 
 export interface UnpackingOptions {
-  /** Where the copy is made: a path that nothing is at, in a folder of ours. */
+  /** A path that does not exist yet, inside a private folder. */
   readonly copy: string
-  /** Name of the entry that is the copy itself; empty where entries are named from it on. */
+  /** Name of the archive's root entry, or empty if entries are relative to the root. */
   readonly top: string
   readonly rules: DiskRules
   readonly onBytes: (bytes: number) => void
-  /** One more file, folder or link was made. */
+  /** Called for each created file, folder or link. */
   readonly onEntry: () => void
   readonly onRefused: (path: string, why: string) => void
 }
 
-/** What is kept of folders and links is held in memory, so there is an end to them. */
+/** Limits the folders and links tracked in memory. */
 const mostKept = 500_000
 
-/** Turns entries into files, one after the other. What goes wrong with one is told, and the next is taken. */
+/** Extracts tar entries in order, skipping and reporting invalid ones. */
 export class Unpacking {
   readonly #options: UnpackingOptions
-  /** Made folders by path, with the mode and time that they get at the end. */
+  /** Created folders, with the mode and time that `finish` applies. */
   readonly #folders = new Map<string, Pick<TarEntry, 'mode' | 'modified'> | null>()
-  /** Links by path; made when all else is. */
+  /** Symlink targets by path. Symlinks are created last. */
   readonly #links = new Map<string, string>()
-  /** On a disk blind to case: names as they were first written, by their folded form. */
+  /** Maps case-folded paths to their first spelling, on case-insensitive file systems. */
   readonly #spelled = new Map<string, string>()
-  /** The copy itself is a file. */
   #hasFile = false
   #last: { readonly path: string; readonly file: string } | null = null
 
@@ -38,12 +37,12 @@ export class Unpacking {
     this.#options = options
   }
 
-  /** Whether anything was made. */
+  /** Whether anything was extracted. */
   get hasTop(): boolean {
     return this.#hasFile || this.#folders.has('')
   }
 
-  /** @throws what concerns more than this entry: a full disk, an archive that is cut off */
+  /** @throws on errors that affect the whole archive, such as a full disk or truncation */
   async add(item: TarItem): Promise<void> {
     const last = this.#last
     this.#last = null
@@ -52,7 +51,7 @@ export class Unpacking {
     if (why !== '') this.#options.onRefused(item.path, why)
   }
 
-  /** Makes the links and gives folders their rights. To be called once, when all entries were added. */
+  /** Creates symlinks and applies folder permissions. Call once, after the last entry. */
   async finish(): Promise<void> {
     for (const [at, target] of this.#links) {
       const parts = partsOf(at)
@@ -62,7 +61,7 @@ export class Unpacking {
       if (why === '') this.#options.onEntry()
       else this.#options.onRefused(at, why)
     }
-    // The inner ones first: making something in a folder changes its time.
+    // Deepest first, because changing a folder's contents updates its mtime.
     for (const [at, made] of [...this.#folders].reverse()) {
       if (made === null) continue
       const folder = this.#path(partsOf(at))
@@ -71,7 +70,7 @@ export class Unpacking {
     }
   }
 
-  /** An entry that more came after than its header says may have been anything. */
+  /** The previous entry may have been larger than its header declared, so its content is unreliable. */
   async #distrust(last: { readonly path: string; readonly file: string } | null): Promise<void> {
     if (last !== null) {
       await rm(last.file, { force: true })
@@ -94,7 +93,7 @@ export class Unpacking {
     return failed
   }
 
-  /** Makes what an entry is; answers why not. */
+  /** Returns the reason if the entry was skipped, otherwise an empty string. */
   async #make(entry: TarEntry, parts: readonly string[]): Promise<string> {
     if (entry.type === 'other') return 'Devices, pipes and other special files are not copied.'
     if (entry.type === 'folder') return await this.#makeFolder(parts, entry)
@@ -110,7 +109,7 @@ export class Unpacking {
     return ''
   }
 
-  /** Why nothing may be at a place: a link is there or on the way, or a name that the disk takes for the same. */
+  /** Rejects paths that pass through a symlink or collide with another name after case folding. */
   #whyNotAt(parts: readonly string[]): string {
     const { isCaseBlind } = this.#options.rules
     for (let length = 0; length <= parts.length; length++) {
@@ -154,7 +153,7 @@ export class Unpacking {
     const { top, rules } = this.#options
     const place = placeOf(target, top, rules)
     if ('why' in place) return `The hard link points outside the destination, to “${target.slice(0, 200)}”.`
-    // No link is followed on the way: none is there yet.
+    // This cannot follow a symlink, because none have been created yet.
     const found = await lstat(this.#path(place.parts)).catch(() => null)
     if (found?.isFile() !== true)
       return `The hard link points to “${target.slice(0, 200)}”, which was not copied.`
@@ -187,7 +186,7 @@ export class Unpacking {
   }
 }
 
-/** What the system says of one name alone; anything else ends the copy. */
+/** Errors that affect only one entry. Any other error aborts the transfer. */
 const ofThisEntry: Readonly<Record<string, string>> = {
   EEXIST: 'The entry appears twice in the archive, or its name conflicts with another on this file system.',
   EISDIR: 'The archive also has a folder with this name.',
@@ -196,7 +195,7 @@ const ofThisEntry: Readonly<Record<string, string>> = {
   EINVAL: 'The name is not valid on this file system.',
   EILSEQ: 'The name is not valid on this file system.',
   EMLINK: 'The file has too many hard links for this file system.',
-  // Of links: Windows makes them for administrators and developers alone.
+  // On Windows, creating symlinks requires administrator rights or Developer Mode.
   EPERM: 'The operating system does not permit creating this entry.',
 }
 

@@ -17,7 +17,7 @@ interface PrometheusSetup {
 
 type PrometheusHandlers = Handlers<'usage.prometheus' | 'usage.agree' | 'usage.history'>
 
-/** Histories from a Prometheus behind the server, once the user agreed that it is asked. */
+/** Handlers for usage history from an in-cluster Prometheus. The user must approve the Service first. */
 export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetup): PrometheusHandlers {
   const searches = new Map<ApiClient, PrometheusSearch>()
   const searchOf = (api: ApiClient): PrometheusSearch => {

@@ -8,7 +8,7 @@ import { type Found, idOf } from './products.ts'
 import { queriesOf, timesOf } from './queries.ts'
 
 const timeout = 30_000
-/** An answer of some 60 lines with 240 points takes about 1 MB. */
+/** A response with 60 series of 240 points is about 1 MB. */
 const mostBytes = 8_000_000
 
 interface Asked {
@@ -21,7 +21,10 @@ interface Asked {
   readonly signal: AbortSignal
 }
 
-/** What Prometheus kept of an object, read through the API server. @throws AppError */
+/**
+ * Queries an object's usage history through the API server's Service proxy.
+ * @throws AppError
+ */
 export async function readHistory(asked: Asked): Promise<History> {
   const queries = queriesOf(asked.ref, asked.range)
   if (queries === null)
@@ -45,7 +48,7 @@ export async function readHistory(asked: Asked): Promise<History> {
   }
 }
 
-/** Prometheus counts in cores, the rest of the page in thousandths of them. */
+/** Converts CPU from cores to millicores. */
 function linesOf(cpu: Matrix, memory: Matrix, times: readonly number[]): readonly Line[] {
   const names = [...new Set([...cpu.lines.keys(), ...memory.lines.keys()])].sort()
   return names.map(name => ({

@@ -4,13 +4,16 @@ import { at, listAt, textAt } from '#shared/kube/index.ts'
 const mostSeries = 60
 const mostPoints = 1000
 
-/** Points of each line by its name, times in seconds. */
+/** Maps each series name to its values, keyed by epoch seconds. */
 export interface Matrix {
   readonly lines: ReadonlyMap<string, ReadonlyMap<number, number>>
   readonly omitted: number
 }
 
-/** Reads the answer of `query_range`, which may be anything. @throws AppError `serverFault` for what is none */
+/**
+ * Parses an untrusted `query_range` response.
+ * @throws AppError `serverFault` if it is not a matrix result
+ */
 export function readMatrix(answer: unknown, by: string): Matrix {
   if (textAt(answer, 'status') !== 'success' || textAt(answer, 'data', 'resultType') !== 'matrix')
     throw new AppError({

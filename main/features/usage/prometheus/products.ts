@@ -1,6 +1,6 @@
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
-/** A Service that answers queries as Prometheus does. */
+/** A Service with a Prometheus-compatible query API. */
 export interface Found {
   readonly namespace: string
   readonly name: string
@@ -13,10 +13,10 @@ export interface Found {
 
 interface Product {
   readonly product: string
-  /** Labels of the Service: all that are named must fit. */
+  /** All of these Service labels must match. */
   readonly labels?: Readonly<Record<string, RegExp>>
   readonly name?: RegExp
-  /** Names or numbers of the port that answers, the best first. */
+  /** Names or numbers of the query port, in order of preference. */
   readonly ports: readonly (string | number)[]
   readonly prefix?: readonly string[]
 }
@@ -24,8 +24,8 @@ interface Product {
 const app = (pattern: RegExp): Readonly<Record<string, RegExp>> => ({ 'app.kubernetes.io/name': pattern })
 
 /**
- * The best first: what sees several Prometheus servers before a single one. Names, labels and ports are
- * those of the projects' own charts and operators.
+ * In order of preference: aggregators come before single servers. Names, labels and ports follow each
+ * project's Helm charts and operators.
  */
 const products: readonly Product[] = [
   {
@@ -94,7 +94,7 @@ const products: readonly Product[] = [
   },
 ]
 
-/** What a Service is, by the first line of the table that fits; null for all others. */
+/** Returns the endpoint for the first matching product, or null. */
 export function recognised(service: unknown): Found | null {
   const namespace = textAt(service, 'metadata', 'namespace')
   const name = textAt(service, 'metadata', 'name')
@@ -129,12 +129,12 @@ function portOf(
   return null
 }
 
-/** Names a service in settings and messages: `namespace/scheme:name:port`. */
+/** The ID used in settings and messages: `namespace/scheme:name:port`. */
 export function idOf({ namespace, name, port, scheme }: Found): string {
   return `${namespace}/${scheme}:${name}:${port}`
 }
 
-/** The best first: by the order of the table, then by name. */
+/** Sorts by product preference, then by ID. */
 export function sorted(found: readonly Found[]): readonly Found[] {
   const rank = new Map(products.map(({ product }, index) => [product, index] as const).reverse())
   return [...found].sort(

@@ -2,7 +2,7 @@ import type { HistoryRange } from '#shared/ipc/index.ts'
 import { resourceInfo } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
-/** How far back, and the step between two points, in seconds: no chart shows more than some 240 points. */
+/** Duration and step in seconds. Each range has 240 steps, enough for any chart. */
 const ranges: Readonly<Record<HistoryRange, { readonly seconds: number; readonly step: number }>> = {
   '1h': { seconds: 3600, step: 15 },
   '6h': { seconds: 21_600, step: 90 },
@@ -10,11 +10,11 @@ const ranges: Readonly<Record<HistoryRange, { readonly seconds: number; readonly
   '7d': { seconds: 604_800, step: 2520 },
 }
 
-/** What is asked of Prometheus about an object: one query each, in cores and in bytes. */
+/** PromQL for an object's CPU in cores and memory in bytes. */
 export interface Queries {
   readonly cpu: string
   readonly memory: string
-  /** Label that names the lines; empty: there is one line. */
+  /** The label to group by, or empty for a single series. */
   readonly by: 'container' | ''
 }
 
@@ -24,14 +24,14 @@ export function timesOf(range: HistoryRange, now: number) {
   return { start: end - seconds, end, step }
 }
 
-/** Rates are taken over four scrapes of the usual half minute, or over a step where that is longer. */
+/** Covers four typical 30-second scrapes, or one step if that is longer. */
 function windowOf(range: HistoryRange): string {
   return `${Math.max(120, ranges[range].step)}s`
 }
 
 /**
- * Queries of the container metrics that every kubelet serves (cAdvisor). Null for a kind that has no pods.
- * Pods of a workload are told by the form of their names: what owned them an hour ago, nobody keeps.
+ * Builds cAdvisor queries, or returns null for a kind without Pods. A workload's Pods are matched by name
+ * pattern, because past owner references are not available.
  */
 export function queriesOf(ref: ObjectRef, range: HistoryRange): Queries | null {
   const { resource, namespace, name } = ref
@@ -53,7 +53,7 @@ function containerQueries(labels: readonly string[], by: Queries['by'], range: H
   }
 }
 
-/** Scrapers name the node in different labels; the first that has it answers. */
+/** Scrape configs use different labels for the node, so use the first that matches. */
 function nodeQueries(name: string, range: HistoryRange): Queries {
   const either = (query: (label: string) => string): string =>
     ['node', 'instance', 'kubernetes_io_hostname'].map(label => `sum (${query(label)})`).join(' or ')

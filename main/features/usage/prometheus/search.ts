@@ -6,9 +6,8 @@ import { type Found, recognised, sorted } from './products.ts'
 const services = { group: '', version: 'v1', resource: 'services' }
 const pageSize = 500
 const mostPages = 20
-/** Where all Services may not be listed, those of these namespaces may be. */
+/** Searched if listing Services cluster-wide is forbidden. */
 const likely = ['monitoring', 'prometheus', 'observability', 'openshift-monitoring', 'victoria-metrics']
-/** What was found is believed this long, in milliseconds. */
 const believed = 300_000
 const ofOurs: AppErrorBody = {
   kind: 'internal',
@@ -20,7 +19,7 @@ export type SearchState =
   | { readonly state: 'found'; readonly found: readonly Found[] }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
 
-/** Looks for a Prometheus among the Services of a context, when somebody wants a history. */
+/** Searches a context's Services for Prometheus, on demand. */
 export class PrometheusSearch {
   readonly #api: ApiClient
   readonly #clock: Clock

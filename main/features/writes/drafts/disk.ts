@@ -7,15 +7,15 @@ import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { Mark } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
-/** A request that was on its way, as far as it takes to find out what became of it. */
+/** The data needed to determine the outcome of an in-flight request after a crash. */
 export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
-  /** Identity and owners of the object as it was. */
+  /** The object's identity and managedFields before the write. */
   readonly before: KubeObject | null
   readonly marks?: readonly Mark[]
 }
 
-/** What is on disk of a draft beside its text. */
+/** The stored part of a draft other than its text. */
 export interface DraftHead {
   readonly id: string
   readonly context: string
@@ -26,9 +26,9 @@ export interface DraftHead {
   readonly outcome?: string
   readonly opened: string
   readonly choices?: DraftChoices | undefined
-  /** The one file that it was opened from. */
+  /** Set if the draft was opened from a single file. */
   readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
-  /** The object that the text was opened with, or last rebased on; without who manages it. */
+  /** The object that the draft was opened from or last rebased on, without managedFields. */
   readonly base: KubeObject | null
   readonly pending: readonly PendingRequest[]
 }
@@ -40,7 +40,7 @@ export interface StoredDraft extends DraftHead {
 
 const idLength = 36
 
-/** Drafts as two files each: the text, which is saved with every pause in typing, and all else. */
+/** Stores each draft as two files: the frequently saved text, and JSON metadata. */
 export class DraftDisk {
   readonly #folder: string
 
@@ -62,17 +62,20 @@ export class DraftDisk {
     for (const end of ['json', 'txt']) await rm(join(this.#folder, `${id}.${end}`), { force: true })
   }
 
-  /** Deletes every file but those of drafts that stay: also what is no whole draft. @throws where the disk refuses */
+  /**
+   * Also deletes partial and temporary files.
+   * @throws on file system errors
+   */
   async removeAll(stays: (id: string) => boolean): Promise<void> {
     const names = await readdir(this.#folder).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return [] // no draft was ever kept
+      if (error.code === 'ENOENT') return [] // No draft has been saved yet.
       throw error
     })
     for (const name of names)
       if (!stays(name.slice(0, idLength))) await rm(join(this.#folder, name), { force: true })
   }
 
-  /** Every draft that is whole, in no order. What cannot be read is left where it is. */
+  /** Returns the drafts in no particular order, skipping unreadable ones. */
   async readAll(): Promise<readonly StoredDraft[]> {
     const names = await readdir(this.#folder).catch(() => [])
     const drafts: StoredDraft[] = []

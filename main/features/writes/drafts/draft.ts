@@ -5,7 +5,6 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { FollowedObject } from '../types.ts'
 import type { DraftHead } from './disk.ts'
 
-/** A draft as it is in memory. */
 export interface OpenDraft {
   head: DraftHead
   text: string
@@ -14,15 +13,15 @@ export interface OpenDraft {
   savedVersion: number
   changedAt: number
   isOnDisk: boolean
-  /** Both its files are written, so that it suffices to write what changes. */
+  /** Both files exist, so only the changed one needs to be written. */
   isStored: boolean
-  /** What the object is now, while somebody looks at the draft. */
+  /** The live object, while the draft is being observed. */
   followed: FollowedObject | null
-  /** The state that a rebase told of, until it is taken. */
+  /** The object that a pending rebase merged with, until the rebase is committed. */
   told: KubeObject | null
 }
 
-/** The text in which an object is edited: neither its status nor what servers set. */
+/** Prints the object without status and server-managed fields. */
 export function textOf(object: KubeObject): string {
   return printYaml(withoutServerFields(object))
 }

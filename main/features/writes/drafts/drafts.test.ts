@@ -9,7 +9,7 @@ import { Drafts } from './drafts.ts'
 
 let folder: string
 const never = new AbortController().signal
-/** All that texts of no object need. */
+/** Enough for drafts that do not refer to an object. */
 const sources = {
   clock: systemClock,
   onBug: (error: unknown): void => {
@@ -51,7 +51,7 @@ it('cleared drafts are gone from memory and disk, those whose run is under way s
   const later = begin()
   await later.ready
   expect(idsOf(later)).toEqual([sent])
-  // Once its run has ended nothing holds it.
+  // It can be cleared once its run has ended.
   drafts.leaveSent(sent)
   await drafts.clear()
   expect(readdirSync(folder)).toEqual([])

@@ -19,14 +19,14 @@ interface Opening extends Pick<DraftHead, 'source' | 'choices'> {
 
 const mostDrafts = 500
 
-/** Texts that are not written yet: on disk, but those of Secrets, which end with the program. */
+/** Manages unapplied drafts. They are saved to disk, except those that may contain a Secret. */
 export class Drafts {
   readonly summaries = new Observable<readonly DraftSummary[]>([])
   readonly #sources: WritesSources
   readonly #disk: DraftDisk
   readonly #drafts = new Map<string, OpenDraft>()
   readonly #listeners = new Map<string, Set<() => void>>()
-  /** What is being written of each draft: one thing after the other. */
+  /** Serializes disk writes per draft. */
   readonly #writing = new Map<string, Promise<unknown>>()
   readonly #sending = new Set<string>()
   readonly #opening = new Map<string, Promise<{ readonly id: string }>>()
@@ -38,19 +38,19 @@ export class Drafts {
     this.#ready = this.#restore().catch(error => sources.onBug(error))
   }
 
-  /** Resolves once what an earlier run left was read. */
+  /** Resolves once saved drafts have been restored. */
   get ready(): Promise<void> {
     return this.#ready
   }
 
-  /** @throws AppError where the object cannot be read */
+  /** @throws AppError if the object cannot be read */
   async open(asked: Opening, signal: AbortSignal): Promise<{ readonly id: string }> {
     await this.#ready
     const { context, ref } = asked
     const key = ref === null ? randomUUID() : `${context}\n${refKey(ref)}`
     const there = ref === null ? undefined : this.#of(context, ref)
     if (there !== undefined) return { id: there.head.id }
-    // Opened twice at once it is one draft.
+    // Concurrent opens of the same object share one draft.
     const opening =
       this.#opening.get(key) ?? this.#make(asked, signal).finally(() => this.#opening.delete(key))
     this.#opening.set(key, opening)
@@ -68,22 +68,25 @@ export class Drafts {
     })
   }
 
-  /** Resolves when the text is on disk, or in memory where it may not be. @throws AppError where the disk refuses */
+  /**
+   * Resolves once the text is stored.
+   * @throws AppError if the disk write fails
+   */
   async save(id: string, text: string): Promise<{ readonly version: number }> {
     await this.#ready
     const draft = this.find(id)
     draft.text = text
-    // Whoever goes on writing has read what became of it.
+    // Editing dismisses the outcome of the previous apply.
     const isTold = draft.head.state === 'sent' || draft.head.outcome !== undefined
     if (isTold && !this.isBusy(id)) await this.change(id, { state: 'open', pending: [] })
     draft.version++
     draft.changedAt = this.#sources.clock.now()
     const { version } = draft
-    // Who types has the text, which may be megabytes: only a second window needs it.
+    // The text can be megabytes, so send it back only if another window has the draft open.
     if ((this.#listeners.get(id)?.size ?? 0) > 1) this.#tell(id)
     else this.#tellAll()
     await this.#keep(draft, async () => {
-      // An earlier save took this text with it.
+      // An earlier queued save already wrote this version.
       if (draft.savedVersion >= version) return
       const latest = draft.version
       await this.#disk.saveText(id, draft.text)
@@ -97,16 +100,19 @@ export class Drafts {
     await this.#discard(id)
   }
 
-  /** Discards every draft but those being written, and deletes what else is in their folder. @throws where the disk refuses */
+  /**
+   * Discards all drafts except those being applied, and deletes stray files.
+   * @throws on file system errors
+   */
   async clear(): Promise<void> {
     await this.#ready
     const known = new Set(this.#drafts.keys())
     const unwritten = [...known].filter(id => !this.isBusy(id))
     await Promise.allSettled(unwritten.map(id => this.#discard(id)))
-    // Another process of ours may be writing what it sent.
+    // Another Gatehouse process may still be applying its drafts.
     const others = (await this.#disk.readAll()).filter(({ id, state }) => state === 'sent' && !known.has(id))
     const theirs = new Set(others.map(({ id }) => id))
-    // What could not be deleted above is tried again, and its reason told.
+    // This also retries any deletion that failed above, and throws its error.
     await this.#disk.removeAll(id => this.#drafts.has(id) || theirs.has(id))
   }
 
@@ -118,7 +124,6 @@ export class Drafts {
     this.#writing.delete(id)
   }
 
-  /** Changes what is kept beside the text. */
   async change(id: string, change: Partial<DraftHead>): Promise<void> {
     if (change.state === 'open') this.#sending.delete(id)
     const draft = this.find(id)
@@ -128,25 +133,25 @@ export class Drafts {
     await this.#keep(draft, () => this.#disk.saveHead(draft.head))
   }
 
-  /** Sent by this run of the program, so that its run tells what comes of it. */
+  /** Whether this process is applying the draft. */
   isBusy(id: string): boolean {
     return this.#sending.has(id)
   }
 
-  /** Nobody knows yet what became of it: the object tells, as soon as it can be read. */
+  /** Leaves the draft as `sent`, so that its outcome is determined later from the live object. */
   leaveSent(id: string): void {
     this.#sending.delete(id)
     this.#tell(id)
   }
 
-  /** Written down before anything leaves, so that an end of the program in between is known of. */
+  /** Persisted before sending, so that a crash during the write can be detected. */
   async markSent(id: string, pending: readonly PendingRequest[]): Promise<void> {
     this.#sending.add(id)
-    // A disk that refuses is one more reason to get the text into the cluster.
+    // A disk error must not prevent applying the draft.
     await this.change(id, { state: 'sent', pending }).catch(() => null)
   }
 
-  /** The latest state, and a word whenever there is a newer one. */
+  /** Subscribes to the draft and its live object. */
   observe(id: string, listener: () => void): { take(): Draft; close(): void } {
     const draft = this.find(id)
     const listeners = this.#listeners.get(id) ?? new Set()
@@ -169,7 +174,7 @@ export class Drafts {
     }
   }
 
-  /** Resolves when all that was saved is on disk. */
+  /** Waits for pending disk writes. */
   async close(): Promise<void> {
     await this.#ready
     await Promise.allSettled(this.#writing.values())
@@ -217,7 +222,7 @@ export class Drafts {
     this.#drafts.set(head.id, draft)
     draft.isOnDisk = !this.#holdsSecret(draft)
     const kept = this.#keep(draft, () => this.#disk.saveHead(head))
-    // An object as it is holds no work yet: nobody waits for the disk, and the first save tells if that refuses.
+    // An unedited draft has no work to lose, so do not wait. The first save reports any disk error.
     if (text === undefined) kept.catch(() => null)
     else await kept
     this.#tell(head.id)
@@ -241,10 +246,10 @@ export class Drafts {
     this.#tellAll()
   }
 
-  /** Does what is to be written where a draft may be on disk, and takes it from there where it may not. */
+  /** Runs the write, or deletes the draft's files if it may contain a Secret. */
   async #keep(draft: OpenDraft, write: () => Promise<void>): Promise<void> {
     const { id } = draft.head
-    // Judged when its turn has come: what is written is the text as it is then.
+    // Check inside the queue, because the text may change before the write runs.
     await this.#after(id, async () => {
       const wasOnDisk = draft.isOnDisk
       draft.isOnDisk = !this.#holdsSecret(draft)
@@ -264,7 +269,7 @@ export class Drafts {
   #holdsSecret({ text, head: { ref, base, opened } }: OpenDraft): boolean {
     if (ref !== null && this.#sources.isSecret(ref)) return true
     if (base === null) return signsOfSecrets(`${opened}\n${text}`).length > 0
-    // An object may refer to Secrets; what is typed beside it, or in its place, may be one.
+    // The original object may mention Secrets harmlessly, but edits could add a real one.
     const [known, signs] = [signsOfSecrets(opened), signsOfSecrets(text)]
     const isStillIt = text.includes(`\nkind: ${base.kind}\n`) && signs.length <= known.length
     return signs.some(line => !isStillIt || !known.includes(line))

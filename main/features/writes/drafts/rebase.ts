@@ -13,9 +13,9 @@ import { textOf } from './draft.ts'
 import type { Drafts } from './drafts.ts'
 
 /**
- * Merges what changed in the cluster since a draft was opened into its text: only about fields that both changed
- * somebody has to decide, and mine stays there until then.
- * @throws AppError where the object is not there, or the text cannot be read
+ * Three-way merges live changes into a draft. Conflicting fields keep the draft's value until the user
+ * resolves them.
+ * @throws AppError if the object does not exist or the text is invalid
  */
 export async function rebase(
   drafts: Drafts,
@@ -66,7 +66,10 @@ export async function rebase(
 
 const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: 'reordered' } as const
 
-/** Takes what a rebase told of as the base from now on. @throws AppError where that is something else by now */
+/**
+ * Makes the merged object the draft's new base.
+ * @throws AppError if a newer rebase has replaced it
+ */
 export async function takeRebase(
   drafts: Drafts,
   { id, text, resourceVersion, undecided = [] }: ParamsOf<Contract['writes.rebased']>,
@@ -76,12 +79,13 @@ export async function takeRebase(
   if (told === null || told.metadata.resourceVersion !== resourceVersion)
     throw new AppError({ kind: 'conflict', message: 'The object changed again during the merge. Retry.' })
   draft.told = null
-  // What is not decided keeps its old base, so that it is asked about again: such a base is no version of the server's.
+  // Unresolved fields keep their old base so that they conflict again. The result matches no server version,
+  // so drop resourceVersion.
   const base = undecided.reduce<unknown>(
     (object, path) => withoutValue(withFieldFrom(object, head.base, path), ['metadata', 'resourceVersion']),
     withoutManagedFields(told),
   ) as KubeObject
-  // The text goes to disk first: beside the new base an old text would read as the wish to take the others' changes back.
+  // Save the text first. Old text with the new base would appear to revert the merged changes.
   const saved = await drafts.save(id, text)
   await drafts.change(id, { base, opened: textOf(base) })
   return saved

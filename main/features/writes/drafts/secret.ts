@@ -1,7 +1,7 @@
 /**
- * Lines of a text that could make it a Secret. YAML has many ways to write a kind, so that the word counts wherever
- * it is no part of a sentence, with characters escaped or a line broken in it too: rather one draft too many is not
- * kept on disk.
+ * Returns the lines that suggest the text contains a Secret. YAML can spell a kind in many ways, so this
+ * matches the word anywhere outside prose, even with escapes or line continuations. False positives only keep
+ * a draft off disk.
  */
 export function signsOfSecrets(text: string): readonly string[] {
   const plain = unescaped(text)

@@ -7,7 +7,7 @@ import type { WritesSources } from '../types.ts'
 import type { DraftHead, PendingRequest } from './disk.ts'
 import type { Drafts } from './drafts.ts'
 
-/** What has to be remembered of requests to find out later what became of them; no values. */
+/** Extracts the data needed to determine each request's outcome later, without any field values. */
 export function pendingOf(steps: readonly PlannedStep[]): readonly PendingRequest[] {
   return steps
     .filter(({ step }) => step.problem === undefined && !step.isUnchanged)
@@ -32,7 +32,7 @@ function tracesOf({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   ) as KubeObject
 }
 
-/** The answers are known: what was written needs no draft any more, what was not is open again. */
+/** Discards the draft if the run applied all of it, and reopens it if some steps did not succeed. */
 export async function endDraft(drafts: Drafts, run: LiveRun, onBug: (error: unknown) => void): Promise<void> {
   const { draft, draftText } = run.plan
   if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
@@ -59,10 +59,10 @@ function outcomeText(run: LiveRun): Pick<DraftHead, 'outcome'> {
   }
 }
 
-/** Drafts that are being asked about. */
+/** IDs of drafts whose outcome is being checked. */
 const asked = new Set<string>()
 
-/** Reads what became of drafts that were on their way when the program ended, where their context is open. */
+/** Determines the outcome of drafts that were in flight when the app exited, if their context is open. */
 export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Promise<void> {
   await drafts.ready
   for (const { id, state, outcome, context } of drafts.summaries.get()) {
@@ -81,7 +81,7 @@ export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Prom
       }
       await drafts.change(id, { outcome: texts.join('\n') })
     } catch {
-      // Not open, or not reachable: it is asked again when somebody looks.
+      // The context is closed or unreachable. The next subscription retries.
     } finally {
       asked.delete(id)
     }

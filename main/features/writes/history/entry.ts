@@ -20,7 +20,6 @@ type Result =
 
 const mostFields = 200
 
-/** What is written down of a write that was sent. */
 export function entryOf(
   { step, request }: PlannedStep,
   result: Result,
@@ -44,7 +43,7 @@ export function entryOf(
   }
 }
 
-/** Servers repeat in their messages what was sent. */
+/** Server messages can quote the request, including Secret values. */
 function messageOf({ message, status, reason }: AppErrorBody, isSecret: boolean): string {
   return isSecret && status !== undefined
     ? `The API server rejected the request: ${reason ?? ''} ${status}`
@@ -64,7 +63,7 @@ function beforeOf(
   }
 }
 
-/** The object whose name the server chose. */
+/** Returns the created object's ref if the server generated its name. */
 function createdBy(request: PlannedRequest, before: Before | null): ObjectRef | null {
   const place = placeOfRequest(request)
   if (request.method !== 'POST' || place?.name !== '' || !before?.after || before.uid === '') return null
@@ -72,7 +71,7 @@ function createdBy(request: PlannedRequest, before: Before | null): ObjectRef | 
   return { resource: { group, version, resource }, namespace, name: before.after.metadata.name }
 }
 
-/** Subresources that are written back as they were. */
+/** Subresources that can be undone by writing back their previous state. */
 const reversible = new Set(['', 'scale', 'status'])
 
 function whyNoUndo(request: PlannedRequest, result: Result, before: Before | null): string | null {

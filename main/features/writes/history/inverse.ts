@@ -39,7 +39,10 @@ interface Undone extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'bod
 const readAtOnce = 8
 const query = { fieldManager: ownManager }
 
-/** What takes writes back, the last one first, from what is live now; changes of others since stay. @throws AppError */
+/**
+ * Plans the undo of writes in reverse order, against live state. Unrelated later changes are kept.
+ * @throws AppError
+ */
 export async function inverseOf(
   api: ApiClient,
   entries: readonly StoredEntry[],
@@ -76,7 +79,7 @@ export async function inverseOf(
         refs: all.map(({ kind, ref }) => ({ kind, ref })),
       }),
     )
-  // What was created may hold much by now: its deletion is told and confirmed as any other.
+  // A created object may have gained dependents, so its deletion needs the usual confirmation.
   const deleted = undone.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
   const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
   const deletions = await mapAtOnce(byKind, 1, refs => sources.deletionOf(api.context, refs, signal))
@@ -166,7 +169,7 @@ async function undo(
   }
 }
 
-/** Where a write made a mapping or a list to which others added since, only what it put there goes. */
+/** If the write created a map or list that others later added to, removes only the write's own entries. */
 function takenBack(sides: Parameters<typeof mergeThreeWay>[0]): Merged {
   const found = mergeThreeWay(sides)
   const shared = found.conflicts.find(

@@ -8,27 +8,26 @@ import type { JournalEntry } from '#shared/ipc/index.ts'
 import { type KubeObject, parseExact } from '#shared/kube/index.ts'
 import { filterWords } from '#shared/text/index.ts'
 
-/** What an entry keeps so that it can be undone. */
 export interface Before {
-  /** As it was; null: there was none. */
+  /** The object before the write, or null if it did not exist. */
   readonly object: KubeObject | null
   /** The field managers of `object`. Absent in entries of format version 1. */
   readonly managedFields?: KubeObject['metadata']['managedFields']
-  /** UID of the object that the write left, where the answer told it. */
+  /** The UID from the response, or empty. */
   readonly uid: string
-  /** What the answer left, without what servers set, to see later changes of others. */
+  /** The response without managedFields, used to detect later changes by others. */
   readonly after: KubeObject | null
 }
 
 export interface StoredEntry extends JournalEntry {
   readonly before?: Before
-  /** `before` is of a Secret: it stays in memory (decision 12). */
+  /** If set, `before` is kept only in memory (decision 12). */
   readonly isSecret?: boolean
 }
 
-/** Bytes of the file, behind which the older half becomes the file beside it. */
+/** The file is rotated when it exceeds this size. */
 const mostBytes = 16 * 1024 * 1024
-/** Bytes of one entry's objects; larger ones cannot be undone. */
+/** Writes with larger undo data cannot be undone. */
 export const mostBeforeBytes = 2 * 1024 * 1024
 
 const forgotten = {
@@ -37,15 +36,15 @@ const forgotten = {
   noUndo: 'Undo is unavailable after a restart because Secret values are not saved to disk.',
 }
 
-/** Entries that are read before others get a turn. */
+/** Entries to parse before yielding to the event loop. */
 const readAtOnce = 200
 
-/** Everything that Gatehouse sent to change a cluster, oldest first, on disk; only the owner may read it. */
+/** An append-only log of cluster writes, in a file that only its owner can read. */
 export class Journal {
   readonly version = new Observable(0)
   readonly #folder: string
   readonly #onBug: (error: unknown) => void
-  /** Of earlier runs of the program, read when first asked for. */
+  /** Entries on disk, loaded on first use. */
   #earlier: Promise<readonly StoredEntry[]> | null = null
   readonly #added = new Map<string, StoredEntry>()
   #isBegun = false
@@ -55,13 +54,13 @@ export class Journal {
     this.#onBug = onBug
   }
 
-  /** @param id of an earlier entry of the same write, whose place this one takes */
+  /** @param id pass an existing entry's ID to replace it */
   add(entry: Omit<StoredEntry, 'id'>, id: string = randomUUID()): string {
     const stored: StoredEntry = { id, ...entry }
     try {
       this.#append(`${JSON.stringify(entry.isSecret === true ? { ...stored, ...forgotten } : stored)}\n`)
     } catch (error) {
-      // The write was made: that it could not be written down must not look like its failure.
+      // The cluster write has already happened, so a logging error must not make it appear to fail.
       this.#onBug(error)
     }
     this.#added.set(id, stored)
@@ -96,12 +95,15 @@ export class Journal {
     throw new AppError({ kind: 'gone', message: 'This entry is no longer in the change history.' })
   }
 
-  /** The latest entries; those before lie beside it, as `.1`. */
+  /** The current file. The rotated one has the suffix `.1`. */
   get file(): string {
     return join(this.#folder, 'journal.jsonl')
   }
 
-  /** Deletes every entry. @throws where the disk refuses; what it kept is still found */
+  /**
+   * Deletes all entries.
+   * @throws on file system errors, leaving the remaining entries searchable
+   */
   clear(): void {
     try {
       for (const file of [`${this.file}.1`, this.file]) rmSync(file, { force: true })
@@ -130,20 +132,20 @@ export class Journal {
     const size = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0
     if (size > mostBytes) {
       renameSync(this.file, `${this.file}.1`)
-      // What the older file held is forgotten with it.
+      // Rotation overwrote the oldest entries, so drop the cache.
       this.#earlier = null
       for (const [id, { isSecret }] of this.#added) if (isSecret !== true) this.#added.delete(id)
     }
-    // The line before it may have been cut off when the program ended.
+    // Start with a newline, in case a crash truncated the last line.
     appendFileSync(this.file, this.#isBegun ? line : `\n${line}`, { mode: 0o600 })
     this.#isBegun = true
     void this.#flush().catch(this.#onBug)
   }
 
-  /** The disk may take long, and nobody has to wait for it. */
+  /** Runs in the background, because fsync can be slow. */
   async #flush(): Promise<void> {
     const handle = await open(this.file, 'r+').catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return null // cleared meanwhile
+      if (error.code === 'ENOENT') return null // The history was cleared concurrently.
       throw error
     })
     if (handle === null) return
@@ -160,7 +162,7 @@ function textOf(entry: JournalEntry): string {
   return [title, contextName, path, message, outcome, ...fields].join('\n').toLowerCase()
 }
 
-/** Entries of a file, in parts. A line that was cut off by the end of the program is none. */
+/** Yields entries in batches, skipping truncated lines. */
 async function* entriesOf(file: string): AsyncGenerator<readonly StoredEntry[], void> {
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return ''

@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { valueAt, withoutValue } from './fields.ts'
 
 const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
-/** What the server made of the UID of a Job, and refuses in a new one. */
+/** Generated from a Job's UID. The API server rejects them in a new Job. */
 const ofJob = [
   ['spec', 'selector'],
   ...['controller-uid', 'batch.kubernetes.io/controller-uid'].flatMap(label => [
@@ -12,7 +12,7 @@ const ofJob = [
   ]),
 ]
 
-/** An object that was stored, without what keeps it from being created once more. */
+/** Strips the fields that would prevent recreating a stored object. */
 export function asNew(object: KubeObject): KubeObject {
   const isJob = object.apiVersion === 'batch/v1' && object.kind === 'Job'
   const isGenerated = isJob && valueAt(object, ['spec', 'manualSelector']) !== true

@@ -6,12 +6,12 @@ import type { PlannedRequest, WritesSources } from '../types.ts'
 import { placeOfRequest } from './place.ts'
 
 export interface Asked {
-  /** The object as it would be; null where the answer is none. */
+  /** Null if the response is not an object. */
   readonly result: KubeObject | null
   readonly warnings: readonly string[]
 }
 
-/** Asks the server about a request by its dry run. @throws AppError what the server says against it */
+/** @throws AppError if the server rejects the request */
 export async function askDryRun(
   api: ApiClient,
   request: PlannedRequest,
@@ -58,10 +58,10 @@ function notAsked(message: string): AppError {
   return new AppError({ kind: 'invalid', reason: 'NoDryRun', message })
 }
 
-/** An object, and the path of a request where that may lead to a subresource of it. */
+/** `path` is needed to detect a subresource. */
 type Place = Pick<PlannedRequest, 'ref'> & { readonly path?: string }
 
-/** As `readLive`, and null too where it may not be read: what may be written need not be readable. */
+/** Like `readLive`, but also returns null if reading is forbidden, since writing may still be allowed. */
 export function readIfAllowed(api: ApiClient, place: Place, signal: AbortSignal): Promise<KubeObject | null> {
   return readLive(api, place, signal).catch((error: unknown) => {
     if (isAppError(error) && error.body.kind === 'denied') return null
@@ -69,7 +69,10 @@ export function readIfAllowed(api: ApiClient, place: Place, signal: AbortSignal)
   })
 }
 
-/** What is live of the object of a request; null where there is none. @throws AppError where it cannot be read */
+/**
+ * Returns null if the object does not exist.
+ * @throws AppError if it cannot be read
+ */
 export async function readLive(
   api: ApiClient,
   { ref, path = '/' }: Place,
@@ -77,7 +80,7 @@ export async function readLive(
 ): Promise<KubeObject | null> {
   if (ref === null) return null
   try {
-    // A Scale is an object of its own kind, and lies where it is written.
+    // A Scale is a separate kind, so read it from the subresource.
     if (placeOfRequest({ path })?.subresource === 'scale') return await readScale(api, path, signal)
     return await api.get(ref, signal)
   } catch (error) {

@@ -15,21 +15,20 @@ import { valueAt } from './fields.ts'
 import { shownValue } from './shown.ts'
 
 export interface Attribution {
-  /** What was asked for; null where it says nothing of fields. */
+  /** The requested object, or null if the request specifies no fields. */
   readonly intent: unknown
-  /** The intent names every field: what it lacks is asked to go. */
+  /** Whether the intent is the full object, so that omitted fields are removed. */
   readonly isWhole: boolean
   readonly dropped: readonly string[]
   readonly manager: string
-  /** Null where admission was not traced: then a default cannot be told from its work. */
+  /** Null if admission was not traced, so its changes cannot be distinguished from defaults. */
   readonly admission: readonly AdmissionChange[] | null
   readonly shape: Shape
 }
 
-/** The most changes that one step tells of. */
 const mostChanges = 2000
 
-/** What would change of an object, each with who makes it. Both as they may be shown. */
+/** Diffs the objects and attributes each change to its cause. Both objects must already be redacted. */
 export function attributedChanges(
   live: KubeObject | null,
   result: KubeObject,
@@ -49,12 +48,12 @@ export function attributedChanges(
     .map(change => told(change, causeOf(change, attribution, owners)))
 }
 
-/** What a new object is called is no change of it. */
+/** The baseline for a new object, so that its type and name are not listed as changes. */
 function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
   return { apiVersion, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } }
 }
 
-/** What came as a whole, in the parts that were asked for and those that were not. */
+/** Splits an added subtree so that requested and server-added parts are attributed separately. */
 function parted(change: Change, attribution: Attribution): readonly Change[] {
   if (change.kind !== 'added' || change.path.length > 12) return [change]
   const asked = valueAt(attribution.intent, change.path)
@@ -85,7 +84,6 @@ function keysAt(path: FieldPath, shape: Shape) {
   return pairing?.type === 'map' ? { fields: pairing.keys, defaults: pairing.defaults } : null
 }
 
-/** What the schema says of a place. */
 function shapeAt(path: FieldPath, shape: Shape): Shape {
   return path.reduce<Shape>(
     (inner, element) => (typeof element === 'string' ? inner.field(element) : inner.item()),
@@ -110,7 +108,7 @@ function causeOf(
   const isChangedByMe = asked !== undefined && !isSame(asked, sidesOf(change)[0])
   const after = (who: string): string => (isChangedByMe ? `you, then ${who}` : who)
   if (names.length > 0) return { by: 'admission', text: after(names.join(', then ')) }
-  // What is owned as a whole has the server's defaults within it.
+  // An atomic value can include server defaults and still be the user's change.
   if (change.kind === 'removed' ? asked === undefined : isContained(change.after, asked)) return mine
   if (asked !== undefined) return { by: 'unknown', text: after('API server') }
   const others = owners(change.path).filter(owner => owner !== manager)
@@ -120,7 +118,7 @@ function causeOf(
   return { by: 'defaulting', text: 'default' }
 }
 
-/** Whether a field, in words, is another one or lies below it. */
+/** Whether a formatted field path equals `outer` or is nested under it. */
 export function isWithin(field: string, outer: string): boolean {
   return field.startsWith(outer) && /^[.[]?$/.test(field.charAt(outer.length))
 }
@@ -149,7 +147,7 @@ function sidesOf(change: Change): readonly [unknown, unknown] {
   }
 }
 
-/** Equal as the server takes it: quantities and numbers by their value, whatever the order of fields. */
+/** Semantic equality: compares quantities by value and ignores key order. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (Array.isArray(a) && Array.isArray(b))
@@ -165,7 +163,7 @@ export function isSame(a: unknown, b: unknown): boolean {
   return isSameAmount(a, b)
 }
 
-/** Whether a value has all that is asked for; it may have more, which the server filled in. */
+/** Whether `value` contains everything in `requested`. It may also have server-added fields. */
 export function isContained(value: unknown, asked: unknown): boolean {
   if (isMapping(value) && isMapping(asked))
     return Object.entries(asked).every(([name, inner]) => inner === null || isContained(value[name], inner))
@@ -181,7 +179,7 @@ function isSameAmount(a: unknown, b: unknown): boolean {
   return amount !== null && amount === quantityNumber(String(b)) && /\d/.test(String(a))
 }
 
-/** The path by names and indices alone; null where it leads nowhere. */
+/** Converts keyed path elements to indices. Returns null if an item does not exist. */
 function indicesOf(object: unknown, path: FieldPath): readonly (string | number)[] | null {
   const places: (string | number)[] = []
   for (const [at, element] of path.entries()) {

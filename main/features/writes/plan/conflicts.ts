@@ -8,7 +8,10 @@ import { parseServerPath, valueAt } from './fields.ts'
 import { ownManager } from './place.ts'
 import { shownValue } from './shown.ts'
 
-/** As the server words it: structured-merge-diff, merge/conflict.go, and apiserver, fieldmanager/internal/conflict.go. */
+/**
+ * Message format from structured-merge-diff, merge/conflict.go, and apiserver,
+ * fieldmanager/internal/conflict.go.
+ */
 const conflictForm = /^(.*): conflict with ("(?:[^"\\]|\\.)*")/
 
 /** A rollout updates a workload's status many times in a row, and each update can cause a version conflict. */
@@ -24,7 +27,7 @@ export function isVersionConflict(error: unknown): boolean {
   )
 }
 
-/** Where an apply met other managers; empty for every other error. Both objects as they may be shown. */
+/** Extracts field ownership conflicts from an apply error. Both objects must already be redacted. */
 export function conflictsOf(
   error: AppErrorBody,
   mine: unknown,
@@ -52,7 +55,6 @@ export function isOwnConflict({ query }: PlannedRequest, { path, managers }: App
   )
 }
 
-/** What both have at a place, as text. */
 export function sides(
   mine: unknown,
   theirs: unknown,

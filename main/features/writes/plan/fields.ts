@@ -8,7 +8,7 @@ import {
   type Scalar,
 } from '#shared/kube/index.ts'
 
-/** What stands at a path; undefined where it leads nowhere. */
+/** Returns undefined if the path does not exist. */
 export function valueAt(value: unknown, path: FieldPath): unknown {
   let present = value
   for (const element of path) {
@@ -26,14 +26,13 @@ function stepInto(value: unknown, element: PathElement): unknown {
   return index < 0 ? undefined : (value as readonly unknown[])[index]
 }
 
-/** Where an item stands in a list; -1 where it does not. */
 function indexOf(list: readonly unknown[], element: Exclude<PathElement, string>): number {
   if (typeof element === 'number') return element < list.length ? element : -1
   if ('value' in element) return list.indexOf(element.value)
   return list.findIndex(item => isItemOf(item, element))
 }
 
-/** Key fields that an item leaves out are of no value, or `TCP`, the only default of a key that servers know. */
+/** An omitted key field matches null, or `TCP` for `protocol`, the only key with a server default. */
 function isItemOf(item: unknown, { key }: KeyElement): boolean {
   if (!isMapping(item)) return false
   return key.every(([field, value]) => {
@@ -42,7 +41,7 @@ function isItemOf(item: unknown, { key }: KeyElement): boolean {
   })
 }
 
-/** A copy with a value at a path; mappings, lists and items that are missing on the way are made. */
+/** Returns a copy with the value set, creating any missing parents. */
 export function withValue(value: unknown, path: FieldPath, put: unknown): unknown {
   const [element, ...rest] = path
   if (element === undefined) return put
@@ -61,7 +60,7 @@ function newItem(element: Exclude<PathElement, string>): unknown {
   return 'value' in element ? element.value : Object.fromEntries(element.key)
 }
 
-/** A copy with one place as another version has it: an item where it stands there, and nothing where that has none. */
+/** Copies one field from `other`, keeping a list item's position. Removes the field if `other` has none. */
 export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): unknown {
   const [outer, last] = [path.slice(0, -1), path.slice(-1)]
   const [parent, siblings, put] = [valueAt(value, outer), valueAt(other, outer), valueAt(other, path)]
@@ -71,7 +70,7 @@ export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): 
   return withValue(value, outer, parent.toSpliced(siblings.indexOf(put), 0, put))
 }
 
-/** A copy without what stands at a path; mappings and items that it leaves empty go too, but for the root. */
+/** Returns a copy without the value, and without any non-root parents that become empty. */
 export function withoutValue(value: unknown, path: FieldPath): unknown {
   const [element, ...rest] = path
   if (element === undefined) return undefined
@@ -98,9 +97,9 @@ function isEmptied(left: unknown, before: unknown): boolean {
 }
 
 /**
- * The path that a server writes as `.spec.containers[name="web"].image`. Names of fields stand in it as they are,
- * dots and all, so that the objects have to tell where one ends.
- * Source of the form: sigs.k8s.io/structured-merge-diff, fieldpath/element.go.
+ * Parses a path like `.spec.containers[name="web"].image`. Dots in field names are not escaped, so the
+ * objects are used to find where a name ends. Source: sigs.k8s.io/structured-merge-diff,
+ * fieldpath/element.go.
  */
 export function parseServerPath(text: string, objects: readonly unknown[]): FieldPath {
   const path: PathElement[] = []

@@ -8,10 +8,7 @@ import { shownValue } from './shown.ts'
 
 type Immutable = PlanStep['immutable']
 
-/**
- * Fields that servers let nobody change once they are set, by group and kind. Source: kubernetes 1.36,
- * pkg/apis/<group>/validation, the checks of updates.
- */
+/** Keyed by group and kind. Source: Kubernetes 1.36, update validation in pkg/apis/<group>/validation. */
 const fixed: Readonly<Record<string, readonly string[]>> = {
   'apps/Deployment': ['spec.selector'],
   'apps/DaemonSet': ['spec.selector'],
@@ -55,10 +52,10 @@ const fixed: Readonly<Record<string, readonly string[]>> = {
   'node.k8s.io/RuntimeClass': ['handler'],
 }
 
-/** What a Secret or ConfigMap holds fast that says of itself that it is immutable. */
+/** Fields locked by `immutable: true` on a Secret or ConfigMap. */
 const held = ['data', 'stringData', 'binaryData', 'immutable']
 
-/** Fields of an intent that differ from what is live and may not. Both as they may be shown. */
+/** Returns the immutable fields that the intent would change. Both objects must already be redacted. */
 export function immutableChanges(live: KubeObject | null, intent: unknown): Immutable {
   if (live === null || !isMapping(intent)) return []
   const [version = '', group = ''] = live.apiVersion.split('/').reverse()
@@ -74,7 +71,7 @@ export function immutableChanges(live: KubeObject | null, intent: unknown): Immu
     .map(path => entryOf(path, live, intent))
 }
 
-/** A template is pages long: what is asked for otherwise in it is named instead. */
+/** A template is too long to display, so list the changed fields inside it. */
 function changedWithin(path: FieldPath, live: unknown, intent: unknown): readonly FieldPath[] {
   const changes = changesOf(compare(valueAt(live, path), valueAt(intent, path)))
   return changes.filter(({ kind }) => kind !== 'removed').map(change => [...path, ...change.path])
@@ -83,7 +80,7 @@ function changedWithin(path: FieldPath, live: unknown, intent: unknown): readonl
 const immutableForm =
   /^([\w.[\]()"/-]+): .*(?:field is immutable|may not be changed|are forbidden|cannot be changed|updates to .* forbidden)/is
 
-/** Fields that the server itself refused to have changed. */
+/** Extracts the immutable fields from a server validation error. */
 export function refusedChanges(error: AppErrorBody, live: KubeObject | null, intent: unknown): Immutable {
   if (error.status !== 422) return []
   const lines = error.causes ?? []

@@ -53,7 +53,7 @@ export function withoutOldSecretValues(
   }
   return {
     ...request,
-    // A predicted preview finds no conflicts, so the apply has to take the annotation explicitly.
+    // A predicted preview finds no conflicts, so the apply must force the annotation explicitly.
     ...(request.preview && {
       takes: [...(request.takes ?? []), formatPath(lastAppliedPath)],
       query: { ...request.query, force: true },

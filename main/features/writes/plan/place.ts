@@ -19,16 +19,15 @@ export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'names
   return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 }
 
-/** Where the path of a request leads. */
 export interface RequestPlace extends Resource {
-  /** Empty: cluster-scoped, or all namespaces. */
+  /** Empty for a cluster-scoped resource or all namespaces. */
   readonly namespace: string
-  /** Empty: the collection. */
+  /** Empty for a collection. */
   readonly name: string
   readonly subresource: string
 }
 
-/** Null for what is no resource. Paths of plans are made by `resourcePath`: each segment is encoded once. */
+/** Returns null for a non-resource path. Expects a path built by `resourcePath`. */
 export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestPlace | null {
   const [root, ...segments] = path.slice(1).split('/').map(decodeURIComponent)
   if (root !== 'api' && root !== 'apis') return null
@@ -40,7 +39,7 @@ export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestP
   return { group, version, resource, namespace: isInside ? second : '', name, subresource: below.join('/') }
 }
 
-/** The body as an object; null for one that is none. */
+/** Returns null if the body is not a JSON object. */
 export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
   const value = typeof body === 'string' ? tryParseExact(body) : null
   return isMapping(value) ? value : null

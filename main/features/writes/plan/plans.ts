@@ -13,33 +13,32 @@ import { schemasOf } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
 import { toolWarnings } from './toolWarnings.ts'
 
-/** What was planned, with what it takes to carry it out. */
+/** A plan with the data needed to run it. */
 export interface KeptPlan {
   readonly plan: Plan
   readonly steps: readonly PlannedStep[]
   readonly wanted: Wanted
-  /** The run whose rest it is, as that stood. */
+  /** The run that this plan retries, as it was at planning time. */
   readonly retries?: Run
-  /** The draft whose text it is of. */
+  /** ID of the draft that the plan was created from. */
   readonly draft: string | null
-  /** What the draft held when the plan was sent: whatever was typed since is not written by it. */
+  /** The draft's text when the plan was sent, used to detect later edits. */
   readonly draftText?: string | undefined
 }
 
 export interface Wanted extends PlanRequest {
-  /** Those that follow from the answers of the server. */
+  /** Derives more consequences from the dry-run results. */
   readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }
 
-/** Steps that the server is asked about at once. */
 const askedAtOnce = 8
 const mostTraces = 20
 const keptMillis = 60 * 60_000
 const mostPlans = 20
-/** UTF-16 units of JSON of all objects that one plan shows; those beyond are not shown. */
+/** Total JSON length of the objects included in a plan. Later steps omit theirs. */
 const mostShown = 8_000_000
 
-/** Makes plans and keeps each until it is used or too old. */
+/** Creates plans and caches each until it is used or expires. */
 export class Plans {
   readonly #sources: WritesSources
   readonly #work: Work
@@ -80,7 +79,10 @@ export class Plans {
     return plan
   }
 
-  /** A plan is good for one run. @throws AppError `gone` */
+  /**
+   * Removes and returns a plan, so that it can run only once.
+   * @throws AppError `gone`
+   */
   take(id: string): KeptPlan {
     const plan = this.find(id)
     this.#kept.delete(id)
@@ -124,7 +126,7 @@ export class Plans {
     const name = this.#sources.contextName(context)
     const { confirmTyping } = this.#sources.settings.value.get()
     if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return own
-    // An undo brings along what the plan of a deletion asks for.
+    // An undo can reuse a deletion's confirmation, which already has the prefix.
     if (own !== null && `${own.text}/`.startsWith(`${name}/`)) return own
     if (own !== null)
       return {
@@ -156,7 +158,7 @@ function confirmationOf(steps: readonly PlannedStep[], typed: Plan['typed']): Pl
   return typed === null ? { text: 'no preview', why } : { ...typed, why: `${typed.why} ${why}` }
 }
 
-/** A refusal says nothing while an earlier step has yet to write what the server looks up for it. */
+/** Downgrades a dry-run failure to a warning if an earlier step creates what it depends on. */
 function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedStep {
   const { problem, ...step } = planned.step
   const { request } = planned
@@ -164,7 +166,7 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
     ?.flatMap(index => steps[index]?.step ?? [])
     .find(({ kind, live, changes }) => {
       const isNews = live === null || changes.some(({ path }) => path[0] !== 'metadata')
-      // A schema decides what is valid; without an account, a class or a role a request is forbidden, and no more.
+      // A missing CRD change can cause any error. A missing ServiceAccount, class or role causes only a 403.
       return isNews && (kind === 'CustomResourceDefinition' || problem?.status === 403)
     })
   if (problem === undefined || awaited === undefined) return planned
@@ -181,7 +183,7 @@ function protection(writeBlock: string | null): Consequence {
   return { severity: 'info', text, refs: [], total: 0 }
 }
 
-/** All steps, with whole objects as long as they are not too much for one message. */
+/** Omits the full objects once the plan would be too large for one IPC message. */
 function bounded(steps: readonly PlannedStep[]): Plan['steps'] {
   let left = mostShown
   return steps.map(({ step }) => {

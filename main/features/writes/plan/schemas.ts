@@ -4,7 +4,7 @@ import { type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 
 export type SchemaOf = (object: Pick<KubeObject, 'apiVersion' | 'kind'>) => Promise<KindSchema | null>
 
-/** The schemas of kinds, each read once; null for a kind without one. */
+/** Returns a cached schema lookup, which resolves to null for a kind without a schema. */
 export function schemasOf(api: ApiClient): SchemaOf {
   const schemas = new Map<string, Promise<KindSchema | null>>()
   return ({ apiVersion, kind }) => {

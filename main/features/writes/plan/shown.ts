@@ -4,7 +4,7 @@ import type { PlannedRequest, WritesSources } from '../types.ts'
 
 type Masking = Pick<WritesSources, 'isSecret' | 'maskSecret'>
 
-/** Whether values of a request must not be shown or kept. */
+/** Whether the request's values must not be displayed or saved. */
 export function isOfSecret(
   { ref, kind }: Pick<PlannedRequest, 'ref' | 'kind'>,
   { isSecret }: Masking,
@@ -12,7 +12,7 @@ export function isOfSecret(
   return kind === 'Secret' || (ref !== null && isSecret(ref))
 }
 
-/** What of an object may leave main. */
+/** Masks Secret values before an object leaves the main process. */
 export function shownObject(
   object: KubeObject | null,
   request: PlannedRequest,
@@ -22,10 +22,9 @@ export function shownObject(
   return isOfSecret(request, masking) ? masking.maskSecret(object) : object
 }
 
-/** The most of a body that is shown, in UTF-16 units. */
 const mostShown = 2_000_000
 
-/** What will be sent, for a person to read. */
+/** Formats the request body for display, with Secret values masked. */
 export function shownBody(request: PlannedRequest, masking: Masking): string {
   const { body } = request
   if (body === undefined) return ''
@@ -36,17 +35,16 @@ export function shownBody(request: PlannedRequest, masking: Masking): string {
   return printYaml(shown).slice(0, mostShown)
 }
 
-/** A JSON Patch repeats values as it likes; other bodies hold them where the object does. */
+/** In a JSON Patch, any `value` can contain Secret data. Other bodies have the shape of the object. */
 function maskedBody(value: unknown, { maskSecret }: Masking): unknown {
   if (isMapping(value)) return maskSecret(value as unknown as KubeObject)
   if (!Array.isArray(value)) return '(hidden)'
   return value.map(each => (isMapping(each) && 'value' in each ? { ...each, value: '(hidden)' } : each))
 }
 
-/** The most of one value that stands in a list of changes, in UTF-16 units. */
 const mostOfValue = 4000
 
-/** A value as YAML, cut to what can be shown; absent where there is none. */
+/** Formats a value as YAML, truncated for the list of changes. */
 export function shownValue(value: unknown): string | undefined {
   if (value === undefined) return undefined
   const text = typeof value === 'string' ? value : printYaml(value).trimEnd()

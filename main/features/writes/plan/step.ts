@@ -23,11 +23,11 @@ import { bodyOf, placeOfRequest } from './place.ts'
 import type { SchemaOf } from './schemas.ts'
 import { isOfSecret, shownBody, shownObject } from './shown.ts'
 
-/** A step with what must not leave main. */
+/** A step and its unredacted data, which must stay in the main process. */
 export interface PlannedStep {
   readonly step: PlanStep
   readonly request: PlannedRequest
-  /** In clear, as it was when the server was asked. */
+  /** The object at the time of the dry run. */
   readonly live: KubeObject | null
   readonly result: KubeObject | null
   /** The workload, if the request writes its scale subresource. */
@@ -40,14 +40,19 @@ export interface StepSources {
   readonly schemaOf: SchemaOf
   readonly work: Work
   readonly signal: AbortSignal
-  /** Traces that may still be computed for the plan: each reads and evaluates what admission is made of. */
+  /**
+   * Limits the admission traces per plan, because each one reads and evaluates the admission configuration.
+   */
   readonly traces: { left: number }
 }
 
-/** Asked again while another writer comes between reading and asking, so often. */
+/** Attempts to get a read and a dry run without a concurrent write between them. */
 const readings = 3
 
-/** Reads what is live, asks the server, and says what would change and through whom. @throws AppError `cancelled` */
+/**
+ * Reads the live object, runs the dry run and attributes the changes.
+ * @throws AppError `cancelled`
+ */
 export async function planStep(
   original: PlannedRequest,
   index: number,
@@ -71,7 +76,7 @@ export async function planStep(
     })),
   ]
   const refused = problem === undefined ? [] : refusedChanges(problem, live, intent)
-  // The server decides: some of them may change in some states, as the template of a Job that is suspended.
+  // Trust a successful dry run. Some fields are mutable in certain states, like a suspended Job's template.
   const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
   const known = isUpdate && result === null ? immutableChanges(live, intent) : []
   const immutable = [
@@ -130,7 +135,7 @@ interface Seen extends Asked {
   readonly live: KubeObject | null
   readonly isPreviewed: boolean
   readonly problem?: AppErrorBody
-  /** What a forced apply would take. */
+  /** The conflicts that a forced apply would override. */
   readonly conflicts?: readonly FieldConflict[]
   readonly takes?: readonly string[]
 }
@@ -139,14 +144,14 @@ function isForLive({ preview, renewed }: PlannedRequest): boolean {
   return preview !== undefined || renewed !== undefined
 }
 
-/** The request as it is asked about, for the object as it is. */
+/** Builds the request to dry-run against the current live object. */
 function asShown(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
   if (live === null) return request
   const body = request.renewed?.(live)
   return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
 }
 
-/** The same request that takes these fields from their managers. */
+/** Forces ownership of the given fields. */
 function forced(request: PlannedRequest, takes: readonly string[]): PlannedRequest {
   return { ...request, takes, query: { ...request.query, force: true } }
 }
@@ -199,7 +204,7 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
       return { ...none, live, warnings: [warning], isDryRunRejected: true }
     }
     if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
-    // What it needs is written by an earlier step.
+    // An earlier step creates the missing dependency.
     if (body.kind === 'gone' && (request.after ?? []).length > 0)
       return {
         ...none,
@@ -215,7 +220,7 @@ function mayTake(request: PlannedRequest, conflicts: readonly FieldConflict[]): 
   return request.force || conflicts.every(conflict => isOwnConflict(request, conflict))
 }
 
-/** A patch is made of the object as it is when it arrives, which another writer may have changed. */
+/** The server patches the latest version, which may be newer than the one that was read. */
 function isOvertaken(live: KubeObject | null, result: KubeObject | null): boolean {
   if (live === null || result === null) return false
   return live.metadata.resourceVersion !== result.metadata.resourceVersion
@@ -231,7 +236,7 @@ async function changesOf(
   }: { live: KubeObject | null; result: KubeObject; intent: unknown; seen: Seen },
   asking: StepSources,
 ): Promise<PlanStep['changes']> {
-  // What a subresource answers may be of another kind than the object that it belongs to.
+  // A subresource can return a different kind than its parent.
   if (live !== null && live.kind !== result.kind) return []
   const attribution = {
     intent,
@@ -249,13 +254,13 @@ async function changesOf(
   const isOpen = changes.some(
     ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),
   )
-  // Who did it matters less than that nobody has to wait for it.
+  // Skip the trace for large objects, where speed matters more than attribution.
   if (!isOpen || isLargeValue(result)) return changes
   const admission = await admissionOf(request, seen, intent, shapeFor(schema), asking)
   return admission === null ? changes : told(admission)
 }
 
-/** What policies and webhooks make of the object as it was asked for; null where that is not traced. */
+/** Returns the changes made by policies and webhooks, or null if the request is not traced. */
 async function admissionOf(
   request: PlannedRequest,
   { live, result }: Seen,
@@ -277,13 +282,13 @@ async function admissionOf(
       signal,
     )
   } catch (error) {
-    // Who did it is good to know; that it is done stands already.
+    // Attribution is optional. The changes are still reported without it.
     if (isAppError(error) && !signal.aborted) return null
     throw error
   }
 }
 
-/** What is live with what was asked for, as admission gets to see it. */
+/** Applies the requested changes to the live object, which gives the input to admission. */
 function askedFor(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
   const asked = objectChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
     const after = valueAt(intent, change.path) ?? undefined
@@ -294,7 +299,7 @@ function askedFor(live: KubeObject, result: KubeObject, intent: unknown, shape: 
   return applyChanges(live, asked, shape)
 }
 
-/** What a request asks for, as an object. A JSON patch is a list of steps: it asks for what they make of what is live. */
+/** Returns the requested object. For a JSON patch, that is the patched live object. */
 function intentOf(request: PlannedRequest, live: KubeObject | null): unknown {
   const { body, contentType, intent } = request
   if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
@@ -313,24 +318,24 @@ function shownIntent(request: PlannedRequest, live: KubeObject | null, sources: 
     : intent
 }
 
-/** Servers keep what is given as `stringData` in `data`. */
+/** The API server merges `stringData` into `data`. */
 function shownSecret({ stringData, ...secret }: KubeObject): unknown {
   if (!isMapping(stringData)) return secret
   return { ...secret, data: { ...(isMapping(secret.data) ? secret.data : {}), ...stringData } }
 }
 
-/** Nothing would be stored: neither values nor who manages them. */
+/** Whether neither values nor field ownership would change. */
 function isUnchanged(request: PlannedRequest, { live, result, problem }: Seen, changes: number): boolean {
   if (request.isAlwaysSent === true || problem !== undefined || live === null || result === null) return false
   if (changes > 0 || live.kind !== result.kind) return false
-  // Some annotations are in no list of changes.
+  // Some annotations are excluded from the list of changes.
   if (compare(live.metadata.annotations, result.metadata.annotations).type !== 'same') return false
   return live.metadata.resourceVersion === result.metadata.resourceVersion && hasSameOwners(live, result)
 }
 
-/** Whether the same managers have the same fields, whenever they wrote them. */
+/** Compares managedFields, ignoring timestamps. */
 function hasSameOwners(live: KubeObject, result: KubeObject): boolean {
-  // Where nobody is written down a dry run names a manager that is never stored.
+  // For an object without managedFields, a dry run adds a manager that is never stored.
   const isNew = (live.metadata.managedFields ?? []).length === 0
   const textOf = ({ metadata }: KubeObject): string =>
     (metadata.managedFields ?? [])
@@ -352,7 +357,10 @@ function pathWithQuery({ path, query = {} }: PlannedRequest): string {
   return text === '' ? path : `${path}?${text}`
 }
 
-/** The position of the field that an error names, or of the document. Undefined for API errors without a field. */
+/**
+ * The position of the field that an error names, or of the document. Undefined for API errors without a
+ * field.
+ */
 async function placeInText(
   { at, locate, problem: localProblem }: PlannedRequest,
   problem: AppErrorBody | undefined,
@@ -363,7 +371,7 @@ async function placeInText(
   return problem === localProblem ? at : undefined
 }
 
-/** Long lists of the server's in one sentence, with what to do. */
+/** Replaces long conflict and immutability errors with a summary and a suggested fix. */
 function worded(
   problem: AppErrorBody,
   conflicts: readonly FieldConflict[],
@@ -379,7 +387,7 @@ function worded(
   }
   if (immutable.length > 0) {
     const fields = immutable.map(({ field }) => field).join(', ')
-    // Servers print the whole value that they refuse.
+    // The server's message includes the entire rejected value.
     const brief = (text: string): string => text.replace(/Invalid value: .{200,}: (?=field is immutable)/, '')
     const causes = (problem.causes ?? [problem.message]).map(brief)
     return {

@@ -4,8 +4,8 @@ import { type FieldPath, formatPath, type KubeObject, withoutManagedFields } fro
 import type { PlannedRequest } from '../types.ts'
 
 /**
- * The body of a PUT that makes what is live as it is wanted. Controllers write all the time: it is merged into the
- * version that is there when it is sent, and refused only where the same field was changed.
+ * Builds a PUT body. Controllers write constantly, so it is merged into the latest version before sending,
+ * and fails only if the same field changed.
  */
 export function updateTo(
   wanted: KubeObject,
@@ -23,10 +23,12 @@ export function updateTo(
   return { body, renewed }
 }
 
-/** Fields that a refusal names. */
 const named = 5
 
-/** The refusal to overwrite values that nobody was shown. @param paths none: the object is gone, or another one */
+/**
+ * The error for changes that the user has not reviewed.
+ * @param paths empty if the object was deleted or replaced
+ */
 export function changedSince(paths: readonly FieldPath[]): AppError {
   const fields = [...new Set(paths.map(formatPath))]
   const more = fields.length > named ? ` and ${fields.length - named} more` : ''

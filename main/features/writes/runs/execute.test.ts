@@ -14,7 +14,7 @@ const steps = [
   request('free', []),
 ]
 
-/** Carries out what is waiting; answers with the phases at the end. */
+/** Runs the waiting steps and returns the final phases. */
 async function carriedOut(phases: StepPhase[]): Promise<readonly StepPhase[]> {
   const indices = phases.flatMap((phase, index) => (phase === 'waiting' ? [index] : []))
   const run = {

@@ -10,15 +10,15 @@ export type Ready = (
 ) => Promise<void>
 
 /**
- * Sends steps in their order, stage by stage, four at once where none needs another one first.
- * @param untilReady waits until what a step made can be used: a CustomResourceDefinition that is served
+ * Sends steps in order, one stage at a time, with up to four independent steps in parallel.
+ * @param waitUntilReady waits until a prerequisite is usable, e.g. until a CRD is served
  */
 export function inOrder(untilReady: Ready): Executor {
   return async (run, steps, signal, indices) => {
     const left = new Set(indices)
     const isOver = new Map<number, boolean>()
     const running = new Map<number, Promise<void>>()
-    // What was refused beforehand, or failed before a run went on, holds back what needs it.
+    // Steps that failed during planning or before a resume still block their dependents.
     for (const index of steps.keys())
       if (!left.has(index)) isOver.set(index, !['failed', 'unknown'].includes(run.phase(index)))
     for (;;) {
@@ -40,7 +40,7 @@ export function inOrder(untilReady: Ready): Executor {
   }
 }
 
-/** True where it was done, so that what comes after it can be tried. */
+/** Returns true on success, which lets dependent steps run. */
 async function sendStep(
   run: RunHandle,
   index: number,
@@ -65,7 +65,7 @@ async function sendStep(
     return true
   } catch (error) {
     if (!isAppError(error)) throw error
-    // It waits on: a run that is resumed sends it.
+    // Leave the step waiting, so that resuming the run sends it.
     if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
     else if (run.phase(index) !== 'unknown') run.set(index, { phase: 'failed', error: error.body })
     return false

@@ -9,23 +9,22 @@ import { type Sent, Unanswered } from './send.ts'
 
 export interface RunSources {
   readonly clock: Clock
-  /** Sends a step and writes it down. */
+  /** Sends a step and records it in the history. */
   readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<Sent & { readonly entry?: string }>
   readonly execute: Executor
   readonly onBug: (error: unknown) => void
-  /** Told once, when the run ended for the first time or again. */
+  /** Called each time the run ends, including after a resume. */
   readonly ended: (run: LiveRun) => void
 }
 
 const phases: readonly StepPhase[] = [
   ...(['waiting', 'sending', 'done', 'unchanged', 'failed', 'held', 'unknown', 'skipped'] as const),
 ]
-/** Milliseconds between two words of a run's progress; more where there are thousands of steps to tell of. */
 const tellMillis = 40
-/** Characters of JSON of an answer that is kept. */
+/** Larger responses are not kept. Measured in JSON characters. */
 const mostAnswer = 4_000_000
 
-/** A plan that is carried out: its steps and what came of each. */
+/** Executes a plan and tracks the result of each step. */
 export class LiveRun {
   readonly state: Observable<Run>
   readonly plan: KeptPlan
@@ -36,7 +35,7 @@ export class LiveRun {
   #work: Promise<void> = Promise.resolve()
   #telling: Timer | null = null
 
-  /** @param only indices of the steps that are sent; null: all */
+  /** @param only indices of the steps to send, or null for all */
   constructor(plan: KeptPlan, only: readonly number[] | null, sources: RunSources) {
     this.plan = plan
     this.#sources = sources
@@ -52,13 +51,16 @@ export class LiveRun {
     return this.state.get().id
   }
 
-  /** Sends nothing more; resolves when what is under way is over. */
+  /** Stops sending and waits for in-flight requests. */
   async cancel(): Promise<void> {
     this.#stop.abort()
     await this.#work
   }
 
-  /** Gives what is left to another run. @throws AppError where this one went on since it was `seen` */
+  /**
+   * Marks the remaining steps as retried by another run.
+   * @throws AppError if this run has progressed since `expected`
+   */
   handOver(seen: Run): void {
     const { phase, endedAt, canResume } = this.state.get()
     if (phase === 'running' || endedAt !== seen.endedAt || !canResume)
@@ -73,7 +75,7 @@ export class LiveRun {
     this.#tell({ canResume: false })
   }
 
-  /** Goes on with what was not sent. */
+  /** Sends the remaining steps. */
   resume(): void {
     if (this.state.get().phase === 'running') return
     this.#stop = new AbortController()
@@ -83,7 +85,10 @@ export class LiveRun {
     this.#start(this.#waiting())
   }
 
-  /** Hands out what was answered, once: a token is not to be had again. @throws AppError `gone` */
+  /**
+   * Returns a response only once, because it may contain a token.
+   * @throws AppError `gone`
+   */
   answer(index: number): unknown {
     const step = this.#steps[index]
     if (step === undefined || !this.#answers.has(index))
@@ -114,7 +119,7 @@ export class LiveRun {
       const requests = this.plan.steps.map(({ request }) => request)
       await (this.plan.wanted.execute ?? this.#sources.execute)(handle, requests, signal, indices)
     } catch (error) {
-      // An executor ends early when it is cancelled, or by a step that says so itself.
+      // Cancellation is expected, and an AppError is already recorded on its step.
       if (!signal.aborted && !isAppError(error)) this.#sources.onBug(error)
     }
     this.#end(signal.aborted)
@@ -187,7 +192,7 @@ export class LiveRun {
     this.#tellSoon()
   }
 
-  /** Thousands of steps are told of in parts. */
+  /** Throttles updates, with a longer interval for larger runs. */
   #tellSoon(): void {
     const millis = Math.max(tellMillis, this.#steps.length / 10)
     this.#telling ??= this.#sources.clock.after(millis, () => this.#tell())
@@ -218,7 +223,7 @@ function initialSteps(steps: readonly PlannedStep[], chosen: ReadonlySet<number>
   })
 }
 
-/** What the server refused when it was asked is not sent. */
+/** A step that failed its dry run is not sent. */
 function firstStep({ step }: PlannedStep, chosen: ReadonlySet<number> | null): RunStep {
   const { index, title, ref, problem, isUnchanged } = step
   const kept = { index, title, ref, warnings: [], hasAnswer: false }
@@ -227,7 +232,7 @@ function firstStep({ step }: PlannedStep, chosen: ReadonlySet<number> | null): R
   return { ...kept, phase: isUnchanged ? 'unchanged' : 'waiting' }
 }
 
-/** Steps that can be tried again. Never one whose outcome is unknown: it might be written twice. */
+/** Excludes steps with an unknown outcome, which could otherwise be applied twice. */
 export function leftOf({ steps }: Run): readonly RunStep[] {
   return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
 }

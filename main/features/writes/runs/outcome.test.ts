@@ -68,7 +68,7 @@ it.each([
     const before = labelled('1', 'old')
     const marks = [{ path, before: digestAt(before, path), after: digestAt(labelled('1', wanted), path) }]
     expect(outcomeOf(request(), before, labelled('3', there), marks).state).toBe(state)
-    // Another write of ours proves nothing of this one.
+    // A different write by the same manager does not confirm this one.
     expect(
       outcomeOf(request(), before, pod('3', { ...by('me', '2'), labels: { a: 'old' } }), marks).state,
     ).toBe('notDone')

@@ -6,12 +6,12 @@ import { bodyOf, placeOfRequest } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'
 
-/** What became of a write whose answer was lost. */
+/** The inferred result of a write whose response was lost. */
 export interface Outcome {
   readonly state: 'done' | 'notDone' | 'unknown'
-  /** In a sentence. */
+  /** A user-facing explanation. */
   readonly text: string
-  /** The object as it was read, where it was done. */
+  /** The current object, if the write was applied. */
   readonly object?: KubeObject | null
 }
 
@@ -22,7 +22,10 @@ export interface Mark {
   readonly after: string
 }
 
-/** What tells a write by its values. Managers do not suffice: their times are in seconds, and a removal leaves none. */
+/**
+ * Lets a write be detected by its values. managedFields is not enough: its timestamps have one-second
+ * precision, and removals leave no entry.
+ */
 export function marksOf({ step, live, result }: PlannedStep): readonly Mark[] {
   return step.changes
     .filter(({ cause }) => cause.by === 'mine')
@@ -35,22 +38,22 @@ export function digestAt(object: unknown, path: FieldPath): string {
     .digest('base64')
 }
 
-/** Whether a write may have been carried out all the same: nobody said that it was not. */
+/** Whether the write may have succeeded despite the error. */
 export function mayBeDone(error: AppErrorBody): boolean {
   if (error.kind === 'unreachable') return !isNeverSent(error)
   if (error.kind === 'cancelled') return true
-  // Admission comes before the storage: what it could not decide on was not stored.
+  // Admission runs before storage, so a failed webhook call means that nothing was stored.
   return error.kind === 'serverFault' && !/failed calling webhook/.test(error.message)
 }
 
-/** The connection was never made, so that nothing can have left. */
+/** Whether the connection failed before the request could be sent. */
 function isNeverSent({ reason = '' }: AppErrorBody): boolean {
   return /^(?:ENOTFOUND|EAI_|ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT|CERT_|ERR_TLS|DEPTH_ZERO|SELF_SIGNED|UNABLE_TO)/.test(
     reason,
   )
 }
 
-/** Whether reading the object can tell what became of a request at all. */
+/** Whether the outcome can be determined by reading the object. */
 export function canBeFoundOut(request: PlannedRequest): boolean {
   if (request.ref === null || request.method === 'GET') return false
   const subresource = placeOfRequest(request)?.subresource ?? ''
@@ -58,9 +61,9 @@ export function canBeFoundOut(request: PlannedRequest): boolean {
 }
 
 /**
- * What an object tells of a write that was sent to it. What it cannot tell is unknown, never guessed.
- * @param before as it was last seen before sending
- * @param now as it is; null: not there
+ * Infers a write's outcome from the object. Returns `unknown` if the evidence is inconclusive.
+ * @param before the object just before sending
+ * @param current the object now, or null if it does not exist
  */
 export function outcomeOf(
   request: PlannedRequest,
@@ -139,7 +142,7 @@ function ofFields(
   }
 }
 
-/** When a manager wrote last, as the object tells it; empty for never. */
+/** Returns the manager's latest managedFields timestamp, or an empty string. */
 function lastWrite(object: KubeObject | null, manager: string): string {
   const entries = (object?.metadata.managedFields ?? []).filter(entry => entry.manager === manager)
   return (

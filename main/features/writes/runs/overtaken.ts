@@ -8,9 +8,9 @@ import type { PlannedStep } from '../plan/step.ts'
 import { changedSince } from '../plan/update.ts'
 
 /**
- * Refuses what would overwrite a value that nobody was shown: of the fields that the plan sets, one is neither
- * as it was then nor as it is wanted. A forced apply would take it without a word, and so would a patch.
- * @param before the object as it is right before sending
+ * Throws if a field that the plan sets now has neither its reviewed nor its desired value. A patch or forced
+ * apply would silently overwrite it.
+ * @param before the object just before sending
  * @throws AppError `conflict`
  */
 export function refuseOvertaken(
@@ -18,7 +18,7 @@ export function refuseOvertaken(
   before: KubeObject | null,
 ): void {
   if (request.method !== 'PATCH' && request.method !== 'PUT') return
-  // An apply would make a new object of the few fields that were edited.
+  // Otherwise an apply would recreate the object with only the edited fields.
   if (live !== null && live.metadata.uid !== before?.metadata.uid) throw changedSince([])
   if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
   const applied = request.contentType === applyType ? bodyOf(request) : null
@@ -33,8 +33,8 @@ export function refuseOvertaken(
 }
 
 /**
- * An apply also sets what its review showed as unchanged, takes a field with all that is in it, and removes what a
- * colleague has applied since under the same manager.
+ * An apply also sets fields that the review showed as unchanged, forces whole subtrees, and removes fields
+ * that another user has since applied under the same manager.
  */
 function changedOf(
   applied: unknown,
@@ -57,8 +57,8 @@ function changedOf(
 }
 
 /**
- * The body of an apply that the server takes only for the object as it was read: what is checked right before
- * sending must still hold when the server writes. Null where the body is no object.
+ * Adds a precondition to an apply body, so that the checks made before sending still hold when the server
+ * writes. Returns null if the body is not an object.
  */
 export function boundTo(body: string, { metadata }: KubeObject, by: Binding): string | null {
   const applied = bodyOf({ body })
@@ -66,7 +66,6 @@ export function boundTo(body: string, { metadata }: KubeObject, by: Binding): st
   return applyBody({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
 }
 
-/** This very version of the object, or any version of it. */
 export type Binding = 'resourceVersion' | 'uid'
 
 const isSame = (one: unknown, other: unknown): boolean => compare(one, other).type === 'same'

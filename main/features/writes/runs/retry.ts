@@ -5,8 +5,8 @@ import type { Plans } from '../plan/plans.ts'
 import { type LiveRun, leftOf } from './live.ts'
 
 /**
- * What is left of a run, planned from its beginning: bodies, refusals and consequences of the first plan were
- * worked out for a cluster that has moved on. @throws AppError
+ * Plans a run's remaining steps again, because the cluster may have changed since the original plan.
+ * @throws AppError
  */
 export async function planRetry(
   run: LiveRun,

@@ -15,7 +15,6 @@ import { LiveRun } from './live.ts'
 import { type Sent, sendOnce, Unanswered } from './send.ts'
 import { untilUsable } from './usable.ts'
 
-/** Runs that ended and are remembered. */
 const mostEnded = 50
 
 const unanswered = {
@@ -28,7 +27,7 @@ export interface RunsSources extends WritesSources {
   readonly ended: (run: LiveRun) => void
 }
 
-/** What is being sent, and what was, until it is forgotten. */
+/** Tracks active and recently finished runs. */
 export class Runs {
   readonly summaries = new Observable<readonly RunSummary[]>([])
   readonly #sources: RunsSources
@@ -67,7 +66,7 @@ export class Runs {
     })
   }
 
-  /** One that is under way stays until it is over. */
+  /** Does nothing if the run is still active. */
   forget(id: string): void {
     if (this.#runs.get(id)?.state.get().phase === 'running') return
     this.#runs.delete(id)
@@ -92,14 +91,17 @@ export class Runs {
     )
   }
 
-  /** Sends a step and writes down that it did. @throws AppError */
+  /**
+   * Sends a step and records it in the history.
+   * @throws AppError
+   */
   async #send(step: PlannedStep, signal: AbortSignal): Promise<Sent & { readonly entry?: string }> {
     const { contexts, clock, journal } = this.#sources
     if (step.request.problem !== undefined) throw new AppError(step.step.problem ?? step.request.problem)
     const api = contexts.get(step.step.context)
     await this.#refuseOtherConflicts(api, step, signal)
     let id: string | undefined
-    // Written down first, so that a write is in the journal even if the program ends before its answer.
+    // Record before sending, so that the history has the write even if the app exits before the response.
     const onLeaving = (): void => {
       if (!api.session.isProtected) id ??= journal.add(entryOf(step, unanswered, this.#sources))
     }
@@ -118,7 +120,7 @@ export class Runs {
     }
   }
 
-  /** A forced apply takes what its plan says that it takes: what others claimed since is a conflict again. */
+  /** A forced apply may override only the reviewed conflicts. Any new conflict fails it. */
   async #refuseOtherConflicts(
     api: ApiClient,
     { request, live }: PlannedStep,

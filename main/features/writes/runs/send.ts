@@ -15,22 +15,22 @@ import { pause } from './usable.ts'
 export interface Sent {
   readonly answer: unknown
   readonly warnings: readonly string[]
-  /** What was read where the answer was lost; absent where it came. */
+  /** Set only if the response was lost. */
   readonly outcome?: Outcome
-  /** Status, time and audit id of the answer, in words. */
+  /** A summary of the response's status, duration and audit ID. */
   readonly receipt?: string
-  /** As it was right before. */
+  /** The object just before the write. */
   readonly before: KubeObject | null
-  /** There was none: `before` is also null where it may not be read. */
+  /** Needed because `before` is also null if reading is forbidden. */
   readonly isCreated: boolean
 }
 
-/** Milliseconds after which an object is read once more to find out; a server may still be at it. */
+/** Delays between reads after a lost response. The server may still be processing the write. */
 const lookAgain = [0, 500, 1500, 3000, 6000, 10_000, 15_000, 25_000]
-/** So often an object must look untouched, that a write counts as not carried out: it may be on its way. */
+/** A write may be in flight, so require this many unchanged reads before reporting it as not applied. */
 const untouchedLooks = 4
 
-/** A write whose answer was lost, and that reading does not explain. */
+/** The response was lost, and the write could not be confirmed. */
 export class Unanswered extends AppError {
   readonly outcome: Outcome
 
@@ -41,10 +41,9 @@ export class Unanswered extends AppError {
 }
 
 /**
- * Sends one request, once, by a consent equal to the byte. Where its answer is lost, the object is read until it tells
- * what became of it.
- * @param onLeaving told right before a request leaves
- * @throws Unanswered where that was not to be found out, or the write was not carried out; AppError what the server says
+ * Sends a write at most once, with a consent that matches it byte for byte. If the response is lost, reads
+ * the object to determine the outcome.
+ * @throws NoResponseError if the write cannot be confirmed, or AppError if the server rejects it
  */
 export async function sendOnce(
   api: ApiClient,
@@ -64,7 +63,7 @@ export async function sendOnce(
   }
 }
 
-/** An object may change faster than a request travels. After so many tries an apply is checked beforehand only. */
+/** A busy object may change during every request, so later attempts use only a UID precondition. */
 const boundTries = 3
 
 const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
@@ -121,7 +120,7 @@ async function send(
   }
 }
 
-/** As it is right before sending: by that alone a lost answer is found out. What was planned is older. */
+/** Rereads the object, because inferring an outcome needs a fresher baseline than the plan's. */
 async function presentOf(
   api: ApiClient,
   request: PlannedStep['request'],
@@ -130,7 +129,7 @@ async function presentOf(
 ): Promise<KubeObject | null> {
   if (!canBeFoundOut(request)) return live
   return readLive(api, request, signal).catch((error: unknown) => {
-    // What could not be read when it was planned is sent unseen; all else is not, since others may have changed it.
+    // Send without a read only if planning had no object either. Otherwise a change could be missed.
     if (live === null && !signal.aborted) return null
     throw error
   })
@@ -153,14 +152,14 @@ async function findOut(
   }
   for (const wait of lookAgain) {
     await pause(clock, wait, signal).catch(() => undefined)
-    // A run that is cancelled still has to tell what it did, as soon as it can.
+    // After cancellation, return as soon as any outcome is known.
     if (signal.aborted && last.state !== 'unknown') return last
     try {
       const now = await readLive(api, request)
       last = outcomeOf(request, before, now, marksOf(step))
       if (last.state === 'done') return { ...last, object: now }
     } catch {
-      // Not reachable yet: the next look may be.
+      // The server is still unreachable. Try again after the next delay.
       continue
     }
     if (last.state !== 'notDone') return last

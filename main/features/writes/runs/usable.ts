@@ -7,12 +7,12 @@ import { bodyOf, placeOfRequest } from '../plan/place.ts'
 import type { PlannedRequest } from '../types.ts'
 
 const lookMillis = 300
-/** Servers take seconds; a definition that is refused (`NamesAccepted: False`) never comes. */
+/** This normally takes seconds, but a CRD with `NamesAccepted: False` never becomes ready. */
 const mostMillis = 60_000
 
 /**
- * Waits until what a request made can be used by the next one: a definition that is served, a namespace that is active.
- * @throws AppError `NotReady` where it does not come, `cancelled`
+ * Waits until a written CRD is served or a Namespace is active.
+ * @throws AppError `NotReady` on timeout, or `cancelled`
  */
 export async function untilUsable(
   api: ApiClient,

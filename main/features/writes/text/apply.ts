@@ -86,10 +86,11 @@ export function applyRequests(
   return second.problem === undefined ? [...first, second] : [{ ...second, after: [] }]
 }
 
-/** The manifest to send, without the fields left to others and the bookkeeping of `kubectl get -o yaml`. */
+/** Omits the fields to leave unchanged and the bookkeeping in `kubectl get -o yaml` output. */
 function manifestOf({ object, live, left }: Document, manager: string): KubeObject {
   const omitted = [...left, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
-  // A migration would outdate the version, and the annotation must not record it. A stale one stays and is rejected.
+  // A migration would make the version outdated, and the annotation must not record it. An already stale
+  // version is kept so that the server rejects it.
   if (
     live !== null &&
     isAppliedByKubectl(live) &&
@@ -128,7 +129,7 @@ function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
   )
 }
 
-/** A manifest for an object that kubectl applied is applied as kubectl, so that the two tools can take turns. */
+/** Uses kubectl's field manager for objects that kubectl applied, so that both tools can be used. */
 function managerFor({ live, edit }: Document, { manager, isManagerExplicit }: Apply): string {
   const isDefault = manager === ownManager && isManagerExplicit !== true
   return isDefault && edit === null && live !== null && isAppliedByKubectl(live) ? kubectlManager : manager

@@ -5,7 +5,6 @@ import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
 import { rangeOf } from '#shared/manifest/place.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
 
-/** An object of a text, and where it stands there. */
 export interface PlacedObject extends Pick<ManifestObject, 'document' | 'path' | 'object'> {
   readonly line: number
   readonly column: number
@@ -14,7 +13,7 @@ export interface PlacedObject extends Pick<ManifestObject, 'document' | 'path' |
 export interface ReadDocuments {
   readonly objects: readonly PlacedObject[]
   readonly problems: readonly ManifestProblem[]
-  /** Of each document, whatever it holds: what is no object can be a patch. */
+  /** The raw value of each document, including non-objects such as patches. */
   readonly values: readonly unknown[]
   readonly nodeCount: number
 }
@@ -40,7 +39,7 @@ export function readDocuments(text: string, isPatch = false): ReadDocuments {
   }
 }
 
-/** @throws AppError `invalid`, with the place of the first error, where the text cannot be sent as it is */
+/** @throws AppError `invalid` if the manifest is empty or has errors, with the first error's position */
 export function refuseUnreadable({ problems, objects, values }: ReadDocuments): void {
   const errors = problems.filter(({ severity }) => severity === 'error')
   const [first] = errors
@@ -58,7 +57,7 @@ function unreadable({ line, column, message }: ManifestProblem, count: number): 
   }
 }
 
-/** Place in a text of a field as servers name it: `spec.template.spec.containers[0].image`. */
+/** Finds the source position of a server field path such as `spec.template.spec.containers[0].image`. */
 export function placeOfServerField(
   text: string,
   document: number,

@@ -5,24 +5,23 @@ import { type FieldPath, type KubeObject, withoutManagedFields } from '#shared/k
 import { withFieldFrom } from '../plan/fields.ts'
 
 export interface Editing {
-  /** As it was opened or last merged, as the text has it, and as it is now. */
+  /** The object as opened or last rebased. */
   readonly base: KubeObject
   readonly edited: KubeObject
   readonly live: KubeObject
   readonly manager: string
-  /** Places that stay as they are, whatever the text says. */
+  /** Fields that keep their live values, regardless of the edit. */
   readonly left: readonly FieldPath[]
 }
 
-/** What an edited object asks for. */
 export interface Edit {
-  /** What is live with what was edited; what the text does not show stays. */
+  /** The live object with the edits merged in. Fields hidden from the editor are preserved. */
   readonly wanted: KubeObject
-  /** What is applied for that; null where no apply does it (decision 13). */
+  /** The apply configuration, or null if an apply cannot express the edit (decision 13). */
   readonly applied: KubeObject | null
-  /** Fields of other managers that it changes or removes. */
+  /** Fields of other managers that the edit changes or removes. */
   readonly conflicts: readonly ApplyConflict[]
-  /** Fields that somebody else changed too, and that were not merged yet. */
+  /** Fields that another client also changed since `base`. */
   readonly overtaken: readonly FieldPath[]
 }
 
@@ -32,7 +31,7 @@ export function editOf({ base, edited, live, manager, left }: Editing, shape: Sh
     const { metadata, ...rest } = withoutServerFields(object)
     return {
       ...rest,
-      // Who removes all annotations of the text does not mean those that it does not show.
+      // Removing all visible annotations must not remove the hidden ones.
       metadata: hasAnnotations ? { ...metadata, annotations: metadata.annotations ?? {} } : metadata,
       ...(edited.status === undefined ? {} : { status }),
     }

@@ -1,6 +1,6 @@
 import type { HandlersOf, Plan, PlanStep } from '#shared/ipc/index.ts'
 
-/** Lines and columns from 1. */
+/** Lines and columns are 1-based. */
 export interface FilePlace {
   readonly file: string
   readonly line: number
@@ -20,13 +20,13 @@ export interface FileStep extends PlanStep, FilePlace {
 }
 
 export interface FilesPlan {
-  /** Of the files without a fault; null where they hold no object. */
+  /** Covers the files without errors. Null if they contain no objects. */
   readonly plan: Plan | null
-  /** One for each object, with both its sides however many there are. */
+  /** One per object. Unlike `plan.steps`, these always include the live and resulting objects. */
   readonly steps: readonly FileStep[]
   readonly faults: readonly FileFault[]
 }
 
-/** As compilers say it, so that editors and terminals lead there. */
+/** Uses the `file:line:column` format that editors and terminals turn into links. */
 export const faultText = ({ file, line, column, message }: FileFault): string =>
   `${file}:${line}:${column}: ${message}`

@@ -54,7 +54,7 @@ test('bytes of another encoding are refused at their place, never written as som
 test('what is too large is not read to its end', async () => {
   const path = join(folder, 'huge.yaml')
   await writeFile(path, '')
-  // Sparse, and more than one buffer can hold.
+  // A sparse file that is too large for one buffer.
   await truncate(path, 8_000_000_000)
   await expect(readManifests([folder], {})).rejects.toMatchObject({
     body: { reason: 'TooLarge', message: expect.stringContaining(`while reading ${folder}`) },

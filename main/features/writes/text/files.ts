@@ -9,7 +9,7 @@ import type { Work } from '../work/work.ts'
 import { type FilePlace, type FilesPlan, faultText } from './filePlan.ts'
 import type { ManifestFile } from './folders.ts'
 
-/** What files would do together: what one defines is there for the others. */
+/** Plans the files together, so that an object can depend on one in another file. */
 export async function planFiles(
   files: readonly ManifestFile[],
   work: Work,
@@ -31,7 +31,10 @@ export async function planFiles(
   return { plan, faults, steps: listed }
 }
 
-/** Files as one text to edit. One alone is as it is; of several none may reach into the next. @throws AppError */
+/**
+ * Joins files into one editable text. A single file is returned unchanged.
+ * @throws AppError if a syntax error could spill from one file into the next
+ */
 export async function joinedText(files: readonly ManifestFile[], work: Work): Promise<string> {
   const refusal = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
   if (files.some(({ text }) => text.includes('\u0000')))
@@ -43,7 +46,10 @@ export async function joinedText(files: readonly ManifestFile[], work: Work): Pr
   return joined(files).text
 }
 
-/** Parses each file alone, so that errors have its name. @throws AppError if the files together are too large */
+/**
+ * Parses each file separately, so that errors have a file name.
+ * @throws AppError if the files are too large in total
+ */
 async function readEach(files: readonly ManifestFile[], work: Work) {
   const read = []
   let nodes = 0
@@ -64,13 +70,13 @@ async function readEach(files: readonly ManifestFile[], work: Work) {
       hasObjects: objects.length > 0,
       isBroken: unread !== undefined || values.includes(undefined),
     })
-    // Small files are read in this thread, and there may be thousands.
+    // Yield, because small files are parsed on this thread and there may be thousands.
     await setImmediate()
   }
   return read
 }
 
-/** One stream in which a line with its name goes before each file, and the way back from a place in it. */
+/** Concatenates the files, each after a comment with its name, and maps positions back to them. */
 function joined(files: readonly ManifestFile[]) {
   let whole = ''
   let lines = 0

@@ -6,11 +6,11 @@ import { decodeText, type FileEncoding } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 
 export interface ManifestFile {
-  /** Its path. */
+  /** The file's path. */
   readonly file: string
   readonly text: string
   readonly encoding?: FileEncoding
-  /** Why the file could not be read. Its text is then empty. */
+  /** Set if the file could not be read. `text` is then empty. */
   readonly unread?: string
 }
 

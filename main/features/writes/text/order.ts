@@ -8,27 +8,30 @@ export interface Ordered {
   readonly resolved: ResolvedKind | null
 }
 
-/** Kinds that others name, first to last; all else comes after them in the order of the text. Source: Helm, kind_sorter.go. */
+/**
+ * Kinds that other objects refer to, in install order. Other kinds follow in manifest order. Source: Helm,
+ * kind_sorter.go.
+ */
 const first = [
   ...['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'StorageClass', 'ServiceAccount', 'Secret'],
   ...['ConfigMap', 'PersistentVolume', 'PersistentVolumeClaim', 'ClusterRole', 'ClusterRoleBinding', 'Role'],
   ...['RoleBinding', 'RuntimeClass', 'Service'],
 ]
-/** Refuse what they judge while what they call is not there yet: they come last. */
+/** Applied last, because they reject requests until their backends exist. */
 const last = /^(?:(?:Validating|Mutating)(?:WebhookConfiguration|AdmissionPolicyBinding)|APIService)$/
 
-/** Objects are sent stage by stage, from 0 on. */
+/** Lower stages are sent first. */
 export function stageOf({ kind }: KubeObject): number {
   if (first.includes(kind)) return first.indexOf(kind)
   return last.test(kind) ? first.length + 1 : first.length
 }
 
-/** How an object of a text is called by those that need it. */
+/** The key that dependents use to refer to an object. */
 export function keyOf({ object, ref }: Ordered): string {
   return `${object.kind}/${ref?.namespace}/${ref?.name}`
 }
 
-/** What admission and validation look up when they judge an object, beside its namespace; as `keyOf` has it. */
+/** Keys of the objects that admission and validation look up for this one, other than its Namespace. */
 export function lookedUpFor({ object, ref, resolved }: Ordered): readonly string[] {
   const at = (...path: readonly string[]) => String(valueAt(object, path))
   const role = at('roleRef', 'kind')

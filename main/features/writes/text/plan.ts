@@ -33,7 +33,7 @@ interface Parts {
   readonly work: Work
 }
 
-/** An object of a text, with where it goes. */
+/** A manifest object and its resolved target. */
 interface Item extends Ordered {
   readonly placed: PlacedObject
   readonly namespace: string
@@ -47,7 +47,10 @@ interface PlannedDocument {
 
 const readAtOnce = 8
 
-/** What a text would do, document by document. @throws AppError where it cannot be read at all */
+/**
+ * Plans every document of a manifest.
+ * @throws AppError if the manifest cannot be parsed
+ */
 export async function planText(parts: Parts, asked: Asked, signal: AbortSignal): Promise<Plan> {
   const { context, draft } = asked
   const head = draft === null ? null : parts.drafts.find(draft).head
@@ -73,7 +76,7 @@ export async function planPatch(
 
 const originOf = ({ document, path }: PlacedObject): string => JSON.stringify([document, path])
 
-/** @param only origins of the objects that are meant; null: all */
+/** @param only origins of the objects to include, or null for all */
 async function wantedOf(
   parts: Parts,
   asked: Asked,
@@ -116,13 +119,13 @@ async function wantedOf(
   const title = titles[asked.subresource ?? method.type](subject ?? counted(planned.length, 'object'), name)
   return {
     ...{ title, requests, consequencesOf, previewsPods: true },
-    // The object that was opened may be among those that are done.
+    // Skip the rename check on a partial retry, which may exclude the opened object.
     consequences: items.length === read.objects.length ? ofRenaming(head, items) : [],
     again: (origins, later) => wantedOf(parts, asked, head, origins, later),
   }
 }
 
-/** Nothing is renamed in a cluster: a text with another name is of another object. */
+/** Warns that changing the name targets a different object. */
 function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Consequence[] {
   const opened = head?.ref ?? null
   if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
@@ -187,7 +190,7 @@ const unnamed: AppErrorBody = {
   message: 'metadata.name is required. metadata.generateName works only with create, not with apply.',
 }
 
-/** What is wrong with one document stands in its step, and keeps no other from being asked about. */
+/** Reports a document's error in its own step, so that the others are still planned. */
 async function plannedOf(item: Item, reading: Reading): Promise<PlannedDocument> {
   const { object, ref, resolved, problem } = item
   const isGenerated = reading.method.type === 'create' && 'generateName' in object.metadata
@@ -226,7 +229,7 @@ async function documentOf(
   return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }, signal) }
 }
 
-/** All requests in their order, each with the steps that it needs. */
+/** Orders all requests and sets their dependencies. */
 function sequence(
   planned: readonly PlannedDocument[],
   locate: (placed: PlacedObject) => NonNullable<PlannedRequest['locate']>,
@@ -238,7 +241,7 @@ function sequence(
     (a, b) => stageOf(a.item.object) - stageOf(b.item.object),
   )) {
     const enabledBy = stepsOf(lookedUpFor(item))
-    // An object that stands twice in the text is sent in that order.
+    // If an object appears twice, send its documents in order.
     const before = [...stepsOf([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
     const from = all.length
     const { line, column } = item.placed

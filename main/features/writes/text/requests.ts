@@ -7,7 +7,6 @@ import { applyRequests } from './apply.ts'
 import { toStatus } from './status.ts'
 import type { Document } from './types.ts'
 
-/** How the objects of a text are sent. */
 export interface Sending {
   readonly method: Exclude<WriteMethod, { type: 'patch' }>
   readonly fieldValidation: string
@@ -15,8 +14,8 @@ export interface Sending {
 }
 
 /**
- * What is sent for one object of a text: one request, and before it one that settles who manages what, where needed.
- * @throws AppError `invalid` for a name that no object can have, `conflict` where an edit was overtaken
+ * Builds the request for one object, preceded by a field ownership change if needed.
+ * @throws AppError `invalid` for an invalid name, or `conflict` if an edited field changed concurrently
  */
 export function requestsOf(
   document: Document,

@@ -9,16 +9,15 @@ import {
 } from '#shared/kube/index.ts'
 import type { PlacedObject } from './documents.ts'
 
-/** Where an object of a text is written. */
 export interface ResolvedKind extends Resource {
   readonly isNamespaced: boolean
-  /** Place in the text of the definition without which the kind is not served; null for one that is. */
+  /** Index of the manifest's CRD that defines the kind, or null if the kind is already served. */
   readonly definedBy: number | null
 }
 
 /**
- * The resource of each object: as the server offers it, or as a CustomResourceDefinition of the same text defines it.
- * In the place of a resource stands why there is none.
+ * Resolves each object's resource from discovery or from a CRD in the same manifest. Returns an error for
+ * each unknown kind.
  */
 export async function resolveKinds(
   api: ApiClient,
@@ -33,7 +32,7 @@ export async function resolveKinds(
     if (found === undefined) return defined.get(`${apiVersion}/${kind}`) ?? null
     return { group, version, resource: found.resource, isNamespaced: found.namespaced, definedBy: null }
   }
-  // A kind that was defined a moment ago may not be known here yet.
+  // Discovery may not include a recently created CRD yet.
   if (objects.some(({ object }) => find(object) === null)) await api.refreshDiscovery()
   return objects.map(({ object }) => find(object) ?? notServed(api, object))
 }

@@ -17,6 +17,6 @@ export interface Document {
   readonly edit: Edit | null
   /** Fields to leave unchanged. */
   readonly left: readonly FieldPath[]
-  /** Fields in `left` whose ownership is also given up. */
+  /** The subset of `preservedPaths` whose ownership is also released. */
   readonly release: readonly FieldPath[]
 }

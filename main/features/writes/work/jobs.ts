@@ -16,7 +16,7 @@ import { withFieldFrom } from '../plan/fields.ts'
 import { placeOfServerField, type ReadDocuments, readDocuments } from '../text/documents.ts'
 import { type Edit, type Editing, editOf } from '../text/edit.ts'
 
-/** Work on texts and objects that may be large: a function of what it is given. */
+/** Pure computations on potentially large manifests. */
 export type Job =
   | { readonly type: 'read'; readonly text: string; readonly isPatch?: boolean }
   | {
@@ -39,7 +39,7 @@ export type Job =
       readonly text: string
       readonly base: KubeObject
       readonly theirs: KubeObject
-      /** Places where mine gives way. */
+      /** Conflicts to resolve in favor of `theirs`. */
       readonly yielded: readonly FieldPath[]
       readonly schema: KindSchema | null
     }
@@ -49,12 +49,11 @@ export interface Answers {
   readonly locate: { readonly line: number; readonly column: number } | null
   readonly edit: Edit
   readonly changes: readonly AttributedChange[]
-  /** Null where the text cannot be read, or does not hold the object. */
+  /** Null if the text is invalid or does not contain the object. */
   readonly merge: {
     readonly mine: KubeObject
     readonly edits: readonly TextEdit[]
     readonly conflicts: readonly FieldPath[]
-    /** What the others changed. */
     readonly taken: readonly {
       readonly path: FieldPath
       readonly kind: 'added' | 'removed' | 'changed' | 'moved'
@@ -64,7 +63,7 @@ export interface Answers {
 
 const shapes = new WeakMap<KindSchema, Shape>()
 
-/** What a schema says of places; of no schema nothing is known. */
+/** Returns the cached merge shape for a schema. */
 export function shapeFor(schema: KindSchema | null): Shape {
   if (schema === null) return unknownShape
   const known = shapes.get(schema)

@@ -31,7 +31,7 @@ function isLarge(job: Job): boolean {
   return isLargeValue(values)
 }
 
-/** Whether a value has more parts than can be worked on in passing. */
+/** Whether a value is too large to process on the main thread. */
 export function isLargeValue(value: unknown): boolean {
   let left = manyParts
   const waiting: unknown[] = [value]

@@ -71,7 +71,7 @@ describe('what belongs to an object that is deleted', () => {
 
 describe('a namespace', () => {
   it('is furnished, and goes with what is in it; what holds it up is in its conditions', async () => {
-    // The sample's own webhook for namespaces has a certificate that has expired, and refuses every new one.
+    // The sample's namespace webhook has an expired certificate, which blocks new namespaces.
     const hooks = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
     for (const { metadata } of cluster.store
       .collection({ group: 'admissionregistration.k8s.io', resource: 'validatingwebhookconfigurations' })
@@ -169,13 +169,13 @@ describe('workloads, simulated', () => {
         .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === 'web')
         .flatMap(slice => listOf(slice.endpoints))
     await expect.poll(() => slices().length, slow).toBe(6)
-    // What is scaled is not rolled out: the pods that were there stay.
+    // Scaling does not trigger a rollout, so the existing Pods remain.
     expect(podsOf('web').filter(({ metadata }) => before.has(metadata.name)).length).toBe(before.size)
     await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: null } }, merge)
   })
 
   it('a restart replaces every pod, and a rollback finds the replica set that was there', async () => {
-    // Outside of the namespaces whose templates the sample's sidecar injector annotates.
+    // Use kube-system, where the sample's sidecar injector does not annotate templates.
     const name = 'coredns'
     const deployment = () => find(ofApps('deployments'), name, 'kube-system')
     const revision = (): number =>
@@ -252,7 +252,7 @@ describe('workloads, simulated', () => {
     expect(status('waits')()).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
     await cluster.send('PATCH', `${jobs}/waits`, { spec: { suspend: false } }, merge)
     await expect.poll(status('waits'), slow).toMatchObject({ succeeded: 1 })
-    // Jobs keep their pods unless told otherwise.
+    // Deleting a Job orphans its Pods by default.
     await cluster.send('DELETE', `${jobs}/runs`)
     await expect.poll(() => find(batch, 'runs', 'platform'), slow).toBeNull()
     const kept = cluster.store

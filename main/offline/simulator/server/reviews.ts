@@ -6,7 +6,7 @@ import { text } from '../tables/index.ts'
 import { mediaType, parseJson, readBody, unsupportedMediaType } from './body.ts'
 import { badRequest } from './status.ts'
 
-/** The user that everyone is here, unless the server is told otherwise. */
+/** The default identity of every client. */
 export const sampleUser: Subject = {
   username: 'sample-user',
   uid: '6c1f0e2a-5c0b-4c53-9d7c-0f6a6a3f1e10',
@@ -19,7 +19,7 @@ export interface AskedReview {
   /** Milliseconds since the epoch. */
   readonly now: number
   readonly user: Subject
-  /** The cluster whose roles and bindings decide; null: everything is allowed. */
+  /** Source of the RBAC roles and bindings. Null allows everything. */
   readonly world: World | null
 }
 
@@ -44,8 +44,8 @@ const answers: ReadonlyMap<string, Answer> = new Map<string, Answer>([
 ])
 
 /**
- * The answer to a review, which asks and changes nothing; null for a resource that is no review.
- * @throws StatusError 400 for a body that is no JSON object, 413 for one that is too long
+ * Returns the response to a review, or null if the resource is not a review.
+ * @throws StatusError 400 if the body is not a JSON object, 413 if it is too large
  */
 export async function answerReview(asked: AskedReview): Promise<object | null> {
   const { group, resource } = asked.resource

@@ -1,4 +1,3 @@
-/** What a path asks for. */
 export type Route =
   | { readonly kind: 'version' }
   | { readonly kind: 'health' }
@@ -18,13 +17,13 @@ export interface ResourceRoute {
   readonly resource: string
   /** Empty for the collection. */
   readonly name: string
-  /** `status`, `log`…; empty for the object itself. */
+  /** For example `status` or `log`. Empty for the object itself. */
   readonly subresource: string
 }
 
 const unknown: Route = { kind: 'unknown' }
 
-/** @param path absolute path of a request, segments still encoded */
+/** @param path absolute request path, still URL-encoded */
 export function parseRoute(path: string): Route {
   const segments = decodeSegments(path)
   if (segments === null) return unknown
@@ -67,7 +66,7 @@ function openApiRoute([version, ...rest]: readonly string[]): Route {
   return rest.length === 0 ? { kind: 'openApiIndex' } : { kind: 'openApi', path: rest.join('/') }
 }
 
-/** Subresources of a Namespace, whose paths look like resources within it. */
+/** Namespace subresources, whose paths look like those of namespaced resources. */
 const namespaceSubresources = new Set(['status', 'finalize'])
 
 function apiRoute(group: string, [version, ...rest]: readonly string[]): Route {

@@ -15,52 +15,51 @@ import type { WebhookScript, WriteListener, Writes } from './writes/index.ts'
 
 export interface SnapshotServerOptions {
   readonly clock?: Clock
-  /** Milliseconds between the bookmarks of a watch; a minute, as the real server has it. */
+  /** Milliseconds between watch bookmarks. Defaults to one minute, like kube-apiserver. */
   readonly bookmarkInterval?: number
-  /** Ends the version string, e.g. `sample` in `v1.36.3-sample`. */
+  /** Appended to the version string, e.g. `sample` in `v1.36.3-sample`. */
   readonly versionSuffix?: string
-  /** A sentence that says why writes are refused. */
+  /** Error message for rejected writes. */
   readonly readOnlyReason?: string
-  /** What `/version` answers, in place of the version that the schemas are of. */
+  /** Overrides the `/version` response, which defaults to the version of the bundled schemas. */
   readonly versionAnswer?: object
-  /** Whom a review takes everybody for. */
+  /** The identity of every client. */
   readonly user?: Subject
   /**
-   * Takes writes that are dry runs, with what webhooks answer that have more to say than yes, by name.
-   * Roles and bindings decide then who may do what. Absent: they are refused.
+   * Enables dry runs and RBAC authorization. `webhooks` maps webhook names to scripted responses; other
+   * webhooks allow the request. If omitted, dry runs are rejected.
    */
   readonly dryRuns?: { readonly webhooks: ReadonlyMap<string, WebhookScript> }
-  /**
-   * True: writes that are no dry runs are taken too and stored, in memory alone, and controllers that are
-   * simulated act on them. It needs `dryRuns`.
-   */
+  /** Stores writes in memory and runs simulated controllers on them. Requires `dryRuns`. */
   readonly takesWrites?: boolean
-  /** Seed of the names that simulated controllers make up. */
+  /** Seed for the names that simulated controllers generate. */
   readonly seed?: number
-  /** A sentence that says why dry runs are refused; by default that of `readOnlyReason`. */
+  /** Error message for rejected dry runs. Defaults to `readOnlyReason`. */
   readonly noDryRunReason?: string
-  /** Kinds that neither this version nor a definition knows. */
+  /** Additional kinds that are neither built in nor defined by a CRD. */
   readonly kinds?: FurtherKinds
-  /** For a dump: whether it holds a kind, which lists of all others are refused for. It is no server that could be alive. */
+  /**
+   * Whether the snapshot file contains a kind; listing any other kind fails. Setting this marks the server as
+   * an offline snapshot.
+   */
   readonly holds?: HandlerContext['holds']
-  /** What the containers of the pods wrote. Absent: nothing is known of it. */
+  /** Source of container logs. If omitted, logs are unavailable. */
   readonly logs?: PodLogs
-  /** Told about faults of the server itself. */
+  /** Receives internal server errors. */
   readonly log?: (message: string) => void
 }
 
 export interface SnapshotServer {
-  /** Serves at a Unix socket or named pipe. Rejects when the address cannot be used. */
+  /** Listens on a Unix socket or named pipe. Rejects if the address is unavailable. */
   listen(socketPath: string): Promise<void>
-  /** Ends every watch and connection; resolves when the last one is gone. */
+  /** Closes all watches and connections and waits for them to end. */
   close(): Promise<void>
-  /** Open watches and connections now. */
   figures(): { readonly watches: number }
-  /** Whether simulated controllers look after an object, as a client wrote it or what belongs to it. */
+  /** Whether simulated controllers manage the object, because a client wrote it or a related object. */
   isTended(uid: string): boolean
 }
 
-/** An API server over HTTP/1.1 on the objects of a store. It never listens on a network. */
+/** Creates an HTTP/1.1 API server backed by the store. It never listens on a network port. */
 export function createSnapshotServer(
   store: SnapshotStore,
   options: SnapshotServerOptions = {},
@@ -121,7 +120,7 @@ export function createSnapshotServer(
       for (const watch of context.watches) watch.end()
       const closed = new Promise<void>(resolve => server.close(() => resolve()))
       server.closeIdleConnections()
-      // Answers on their way may finish; who is still there after that is cut.
+      // Give in-flight responses time to finish, then close the remaining connections.
       const cut = setTimeout(() => server.closeAllConnections(), 200)
       await closed
       clearTimeout(cut)
@@ -133,7 +132,7 @@ export function createSnapshotServer(
   }
 }
 
-/** Loads what writes need when the first one comes: it is large, and most who look at a cluster write nothing. */
+/** Loads the write handlers on first use, because they are large and most sessions never write. */
 function laterWrites(
   setup: Omit<ConstructorParameters<typeof Writes>[0], 'minor' | 'written'>,
   controllers: LaterControllers | null,
@@ -150,7 +149,7 @@ function laterWrites(
   }
 }
 
-/** Controllers that start with the first write: before it there is nothing that they would act on. */
+/** Starts the controllers on the first write. Until then they have nothing to reconcile. */
 class LaterControllers {
   readonly #setup: ControllerSetup
   #controllers: Controllers | null = null

@@ -1,9 +1,9 @@
 import { notInDump } from '#shared/errors/index.ts'
 
-/** An answer that is not 2xx, thrown from wherever it is noticed and sent as a `Status` object. */
+/** A non-2xx response. Handlers throw it, and the server sends it as a `Status` object. */
 export class StatusError extends Error {
   readonly status: StatusBody
-  /** What was warned of on the way to it. */
+  /** Warnings collected before the error occurred. */
   readonly warnings: readonly string[]
 
   constructor(code: number, reason: string, message: string, extra: StatusExtra = {}) {
@@ -40,15 +40,15 @@ interface StatusBody extends Required<Pick<StatusExtra, 'metadata'>> {
 
 export const badRequest = (message: string): StatusError => new StatusError(400, 'BadRequest', message)
 
-/** A path that belongs to a served group-version, but to no resource of it. */
+/** The group-version is served, but has no such resource. */
 export const unknownResource = (): StatusError =>
   new StatusError(404, 'NotFound', 'the server could not find the requested resource', { details: {} })
 
-/** A list of a kind that the dump holds nothing of: an empty answer would say that the cluster has none. */
+/** Used instead of an empty list, which would imply that the cluster has no objects of this kind. */
 export const kindNotInDump = (kind: string): StatusError =>
   new StatusError(404, notInDump, `The snapshot contains no ${kind}. They may still exist in the cluster.`)
 
-/** A connection to what runs in a pod: here nothing does. */
+/** Rejects connections to a Pod, since no real containers are running. */
 export const nothingRuns = (isDump: boolean): StatusError =>
   new StatusError(
     400,
@@ -87,7 +87,7 @@ export function versionTooLarge(asked: number, current: number): StatusError {
 export const versionTooOld = (asked: number, oldest: number): StatusError =>
   new StatusError(410, 'Expired', `too old resource version: ${asked} (${oldest})`)
 
-/** @param restart token from which the rest can be listed, at today's version */
+/** @param restartToken continue token for the remaining items at the current resource version */
 export function continueExpired(restart: string): StatusError {
   const message =
     'The provided continue parameter is too old to display a consistent list result. You can start a new ' +

@@ -2,12 +2,10 @@ import { type IncomingHttpHeaders, request } from 'node:http'
 import { createInterface } from 'node:readline'
 import { gunzipSync } from 'node:zlib'
 
-/** HTTP over the socket of a server under test, for the tests of this folder. */
-
 export interface Answer {
   readonly status: number
   readonly headers: IncomingHttpHeaders
-  /** Body, decompressed. */
+  /** The decompressed body. */
   readonly text: string
 }
 
@@ -22,7 +20,7 @@ export const tableForm = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 export function ask(socketPath: string, path: string, options: AskOptions = {}): Promise<Answer> {
   const { method = 'GET', headers = {}, body } = options
   return new Promise((resolve, reject) => {
-    // Said by hand, as a DELETE is taken to have no body.
+    // Set Content-Length explicitly, because Node assumes that a DELETE has no body.
     const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }
     const sent = request(
       { socketPath, path, method, headers: { ...length, ...headers }, agent: false },
@@ -70,10 +68,9 @@ interface WatchLine {
   }
 }
 
-/** An open watch: lines as they come. */
 export interface OpenWatch {
   readonly lines: readonly WatchLine[]
-  /** Resolves when there are `count` lines; rejects when the watch ends before. */
+  /** Resolves once `count` lines have arrived. Rejects if the watch ends first. */
   until(count: number): Promise<readonly WatchLine[]>
   /** Resolves when the server ends the watch. */
   readonly ended: Promise<void>

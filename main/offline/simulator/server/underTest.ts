@@ -45,14 +45,14 @@ interface UnderTest {
   server: SnapshotServer
 }
 
-/** A Unix socket in a new folder, or on Windows a pipe that is named after the folder. */
+/** Returns a Unix socket path in the folder, or on Windows a pipe named after the folder. */
 export function socketIn(folder: string): string {
   return process.platform === 'win32' ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, 's')
 }
 
 /**
- * A server for each test of a file, with three pods at versions 101 to 103 and room for twenty
- * changes. After each test nothing of it may be left: no watch, no listener, no fault logged.
+ * Starts a server for each test, with three Pods at versions 101 to 103 and a history of 20 changes. Fails
+ * the test if it leaks a watch or listener, or if the server logs an error.
  */
 export function serverForEachTest(): UnderTest {
   const current = {} as UnderTest

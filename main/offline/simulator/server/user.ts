@@ -4,8 +4,8 @@ import type { AuthorizationLookup, AuthorizationQuestion, Subject } from '#share
 import { badRequest, StatusError } from './status.ts'
 
 /**
- * Whom a request is made as: the user itself, or whom its impersonation headers name, where the user may
- * impersonate that one. @throws StatusError 400 and 403
+ * Returns the impersonated user if the request has impersonation headers, otherwise `user`.
+ * @throws StatusError 400 for invalid headers, 403 if the impersonation is not allowed
  */
 export function actingUser(request: IncomingMessage, user: Subject, authorize: AuthorizationLookup): Subject {
   const { headersDistinct } = request
@@ -35,7 +35,7 @@ export function actingUser(request: IncomingMessage, user: Subject, authorize: A
   return uid === '' ? wanted : { ...wanted, uid: utf8(uid) }
 }
 
-/** Headers carry bytes, and clients write UTF-8. */
+/** Node decodes headers as Latin-1, but clients send UTF-8. */
 const utf8 = (header: string): string => Buffer.from(header, 'latin1').toString('utf8')
 
 type Place = Pick<

@@ -1,12 +1,12 @@
 import { readVersionFile } from '../schemas.ts'
 
-/** The answer to `/version`: the server that the schemas were taken from, marked as not being it. */
+/** Returns the `/version` response for the bundled schemas, with a suffix to mark it as simulated. */
 export function versionAnswer(suffix: string): object {
   const real = readVersionFile()
   return { ...real, gitVersion: `${real.gitVersion}-${suffix}` }
 }
 
-/** Minor of the release that the schemas were taken from. */
+/** Kubernetes minor version of the bundled schemas. */
 export function builtInMinor(): number {
   return Number(/^v1\.(\d+)/.exec(readVersionFile().gitVersion)?.[1])
 }

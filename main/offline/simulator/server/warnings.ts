@@ -1,8 +1,7 @@
-/** Bounds of what the server warns of in one answer, in characters. Source: apiserver, endpoints/filters/warning.go. */
+/** Warning limits per response, in characters. Source: apiserver/pkg/endpoints/filters/warning.go. */
 const mostInAll = 4 * 1024
 const mostEach = 256
 
-/** Values of `Warning` headers. */
 export function warningHeaders(warnings: readonly string[]): readonly string[] {
   const total = warnings.reduce((sum, warning) => sum + warning.length, 0)
   const headers: string[] = []
@@ -16,7 +15,7 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
   return headers
 }
 
-/** Control characters have no place in a header; the rest goes as the bytes of UTF-8. */
+/** Replaces control characters, which are invalid in headers, and encodes the text as UTF-8 bytes. */
 function quoted(text: string): string {
   const plain = text.replace(/[\u0000-\u001f\u007f]+/g, ' ').replace(/["\\]/g, '\\$&')
   return Buffer.from(plain, 'utf8').toString('latin1')

@@ -18,21 +18,21 @@ export interface WatchRequest {
   readonly clock: Clock
   /** Milliseconds between bookmarks. */
   readonly bookmarkInterval: number
-  /** Version of the store now. */
+  /** Returns the store's current resource version. */
   version(): number
 }
 
-/** Characters that wait for a slow receiver before its watch is ended. */
+/** The watch is closed if more than this many characters are buffered for a slow client. */
 const backlogLimit = 64 * 1024 * 1024
 
-/** How many initial objects are written between two looks at the receiver. */
+/** Number of initial objects to write between backpressure checks. */
 const batchSize = 500
 
 type Begin = 'objects' | 'now' | { readonly since: readonly Change[] } | { readonly error: StatusError }
 
 /**
- * One watch connection: initial objects, then every change as it happens, with bookmarks. Lines
- * of one turn of the event loop go out in one write.
+ * Streams the initial objects, then changes and bookmarks. Events from the same event loop iteration are
+ * batched into one write.
  */
 export class WatchStream {
   readonly #request: WatchRequest
@@ -42,7 +42,7 @@ export class WatchStream {
   #pending = ''
   #isFlushScheduled = false
   #isFirst = true
-  /** Changes that came while the initial objects were still being written. */
+  /** Changes received while the initial objects are still being sent. */
   #waiting: Change[] | null = null
   #isOver = false
 
@@ -66,7 +66,7 @@ export class WatchStream {
       return
     }
     this.#response.once('close', () => this.#release())
-    // The response of a peer that vanished reports errors here; `close` follows and releases.
+    // A disconnected client causes an `error` event before `close`.
     this.#response.on('error', () => this.#release())
     if (timeout !== null) this.#after(timeout * 1000, () => this.end())
     this.#unsubscribe = this.#request.collection.subscribe(change => this.#changed(change))
@@ -78,7 +78,7 @@ export class WatchStream {
     }
   }
 
-  /** Sends what is pending and ends the connection. */
+  /** Flushes pending events and closes the connection. */
   end(): void {
     if (this.#isOver) return
     this.#flush()
@@ -151,7 +151,7 @@ export class WatchStream {
     if (!readFlag(this.#request.query, 'allowWatchBookmarks')) return
     const { group, version: apiVersion, kind } = this.#request.resource
     const annotations = isInitialEnd ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {}
-    // A bookmark is an object without a name: the type says otherwise for the sake of all others.
+    // Bookmarks have no name, which KubeObject requires, hence the cast.
     this.#event('BOOKMARK', {
       kind,
       apiVersion: group === '' ? apiVersion : `${group}/${apiVersion}`,
@@ -235,7 +235,7 @@ export class WatchStream {
   }
 }
 
-/** An object that a selector no longer lets through, as it was, under the version of the change. */
+/** Returns the previous state with the new resource version, for an object that no longer matches. */
 function leaving(previous: KubeObject, { metadata }: KubeObject): KubeObject {
   const { resourceVersion } = metadata
   return {

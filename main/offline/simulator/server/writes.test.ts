@@ -166,7 +166,7 @@ describe('subresources', () => {
     const counted = () =>
       cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'never')?.status
     await expect.poll(counted).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
-    // Where the sample has a budget for it already, the server does not choose between the two.
+    // Delete the sample's PDBs, because eviction fails if more than one matches the Pod.
     const own = cluster.store
       .collection({ group: 'policy', resource: 'poddisruptionbudgets' })
       .list('shop')
@@ -226,7 +226,7 @@ describe('server-side apply', () => {
 
 describe('pods', () => {
   it('are bound to a node once, and end at once where no time is given', async () => {
-    // The sample's check of signatures has no endpoint that is ready, and refuses every new pod.
+    // The sample's signature webhook has no ready endpoints, which blocks new Pods.
     const group = 'admissionregistration.k8s.io'
     const resource = 'validatingwebhookconfigurations'
     for (const { metadata } of cluster.store.collection({ group, resource }).list())

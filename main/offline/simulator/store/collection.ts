@@ -3,12 +3,11 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { type Change, History } from './history.ts'
 import { PackedObject, type Stored, unpacked } from './packed.ts'
 
-/** Key of an object within its collection; orders as the API server's storage does. */
+/** Keys sort in the same order as in the API server's storage. */
 export function objectKey(namespace: string, name: string): string {
   return `${namespace}/${name}`
 }
 
-/** Key of an object that is in, or goes into, a collection. */
 export function keyOf(stored: Stored): string {
   if (stored instanceof PackedObject) return stored.key
   return objectKey(stored.metadata.namespace ?? '', stored.metadata.name)
@@ -23,15 +22,14 @@ interface Entry {
 export type ChangeListener = (change: Change) => void
 
 /**
- * All objects of one resource, in the order of their keys on demand. Changing an object costs
- * the same whatever the size; the order is rebuilt only when a list follows an added or removed
- * object.
+ * All objects of one resource. Updates take constant time, and the key order is rebuilt lazily on the first
+ * list after an add or delete.
  */
 export class Collection {
   readonly #entries = new Map<string, Entry>()
   readonly #listeners = new Set<ChangeListener>()
   readonly history: History
-  /** Entries in order as of the last list; those that came or went since are merged in by the next. */
+  /** Sorted as of the last list. The next list merges in later additions and deletions. */
   #ordered: readonly Entry[] = []
   #added: Entry[] = []
   #isAnyGone = false
@@ -49,7 +47,7 @@ export class Collection {
     return entry === undefined ? null : unpacked(entry.content)
   }
 
-  /** Objects of a namespace (all of them for the empty string), ordered by namespace and name. */
+  /** Returns objects sorted by namespace and name. An empty namespace means all namespaces. */
   list(namespace = ''): KubeObject[] {
     return this.stored(namespace).map(unpacked)
   }
@@ -58,7 +56,7 @@ export class Collection {
     return this.storedAt(version, namespace)?.map(unpacked) ?? null
   }
 
-  /** As `list`, what is packed left packed: for those who need one object at a time. */
+  /** Like `list`, but does not unpack, for callers that process one object at a time. */
   stored(namespace = ''): Stored[] {
     const ordered = this.#order()
     const prefix = objectKey(namespace, '')
@@ -72,10 +70,7 @@ export class Collection {
     return objects
   }
 
-  /**
-   * The list as it was at `version`: today's with the later changes undone. Null when some of
-   * these are forgotten.
-   */
+  /** Reconstructs the list at `version` by undoing later changes. Returns null if it is too old. */
   storedAt(version: number, namespace = ''): Stored[] | null {
     const changes = this.history.since(version)
     if (changes === null) return null
@@ -88,7 +83,7 @@ export class Collection {
     return this.#mergeBack(before, namespace)
   }
 
-  /** One pass over today's order, with the objects that are gone put back in their places. */
+  /** Restores previous states and reinserts deleted objects in a single pass. */
   #mergeBack(before: ReadonlyMap<string, KubeObject | null>, namespace: string): Stored[] {
     const prefix = objectKey(namespace, '')
     const isWanted = (key: string): boolean => namespace === '' || key.startsWith(prefix)
@@ -109,7 +104,7 @@ export class Collection {
     return objects
   }
 
-  /** Sets an object without telling anyone and without history: for loading. */
+  /** Sets an object without recording history or notifying listeners. */
   load(key: string, content: Stored): void {
     const known = this.#entries.get(key)
     if (known !== undefined) {

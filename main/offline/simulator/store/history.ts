@@ -1,7 +1,7 @@
 import { bisect } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-/** One change of an object. A deletion's `object` carries the version of the deletion. */
+/** For a deletion, `object` has the resource version of the deletion. */
 export interface Change {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
   readonly version: number
@@ -9,10 +9,7 @@ export interface Change {
   readonly previous: KubeObject | null
 }
 
-/**
- * The last changes of a collection, a bounded ring: what a watch that starts at an earlier
- * version still gets told.
- */
+/** A ring buffer of recent changes, replayed to watches that start at an earlier version. */
 export class History {
   readonly #limit: number
   #changes: Change[] = []
@@ -25,7 +22,7 @@ export class History {
     this.#floor = floor
   }
 
-  /** Changes after this version are all kept; a watch from an earlier one is too old. */
+  /** The oldest version that a watch can start from. */
   get floor(): number {
     return this.#floor
   }
@@ -40,7 +37,7 @@ export class History {
     this.#oldest = (this.#oldest + 1) % this.#limit
   }
 
-  /** Changes after `version`, oldest first, or null when some of them are gone. */
+  /** Returns the changes after `version`, oldest first, or null if any have been discarded. */
   since(version: number): Change[] | null {
     if (version < this.#floor) return null
     const length = this.#changes.length
@@ -53,7 +50,7 @@ export class History {
     return changes
   }
 
-  /** Forgets everything up to `version`, as a compaction does. */
+  /** Discards all changes up to and including `version`. */
   compact(version: number): void {
     this.#changes = this.since(Math.max(version, this.#floor)) ?? []
     this.#oldest = 0

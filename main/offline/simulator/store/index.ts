@@ -1,6 +1,6 @@
 /**
- * Objects in memory, by resource, with versions, a bounded history of changes and listeners.
- * Knows nothing of HTTP and nothing of what the kinds mean.
+ * An in-memory object store with resource versions, bounded change history and listeners. It has no HTTP or
+ * kind-specific logic.
  */
 export { type Collection, keyOf } from './collection.ts'
 export type { Change } from './history.ts'

@@ -1,15 +1,15 @@
 import { type KubeObject, parseExact } from '#shared/kube/index.ts'
 
 /**
- * An object as the JSON text it came as, outside of the heap: a tenth of the memory of the object
- * itself. It is parsed anew whenever it is read.
+ * An object stored as JSON outside the JS heap, using about a tenth of the memory. It is parsed on every
+ * read.
  */
 export class PackedObject {
   /** Key within its collection. */
   readonly key: string
   readonly #bytes: Uint8Array
 
-  /** @param bytes UTF-8 of the object's JSON on one line, not changed afterwards */
+  /** @param bytes single-line UTF-8 JSON; must not be modified afterward */
   constructor(key: string, bytes: Uint8Array) {
     this.key = key
     this.#bytes = bytes

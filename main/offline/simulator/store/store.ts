@@ -3,7 +3,7 @@ import { Collection, keyOf, objectKey } from './collection.ts'
 import type { Change } from './history.ts'
 import type { PackedObject } from './packed.ts'
 
-/** What objects are stored under: group and plural, whatever the version they are served in. */
+/** Identifies a collection by group and plural name, independent of API version. */
 export interface StoredResource {
   readonly group: string
   readonly resource: string
@@ -12,16 +12,13 @@ export interface StoredResource {
 export type StoreListener = (resource: StoredResource, change: Change) => void
 
 export interface StoreOptions {
-  /** Changes kept for each resource; watches from before them are told to list again. */
+  /** Number of changes kept per resource. Watches that start earlier must relist. */
   readonly historyLimit?: number
-  /** The version of the store when it is empty. */
+  /** The initial resource version. */
   readonly firstVersion?: number
 }
 
-/**
- * The objects of a cluster in memory, under one counter of versions. Objects are never changed
- * in place: whoever holds one keeps what it was.
- */
+/** An in-memory object store with a single resource version counter. Objects are immutable. */
 export class SnapshotStore {
   readonly #collections = new Map<string, Collection>()
   readonly #historyLimit: number
@@ -33,7 +30,7 @@ export class SnapshotStore {
     this.#version = firstVersion
   }
 
-  /** Version of the last change, of whatever resource. */
+  /** Resource version of the latest change to any resource. */
   get version(): number {
     return this.#version
   }
@@ -52,10 +49,7 @@ export class SnapshotStore {
     return this.collection(resource).get(namespace, name)
   }
 
-  /**
-   * Sets an object before anyone watches: it gets a version, but no event. A watch from a
-   * version before it is too old.
-   */
+  /** Adds an initial object without emitting an event. Watches from earlier versions must relist. */
   load(resource: StoredResource, object: KubeObject): KubeObject {
     const version = ++this.#version
     const stamped = withVersion(object, version)
@@ -66,14 +60,14 @@ export class SnapshotStore {
   }
 
   /**
-   * Takes an object as it is, under the version it names itself. A collection of such objects
-   * never changes: a watch from any version is told of nothing.
+   * Adds an object with its original resource version. Packed collections never change, so watches can start
+   * from any version.
    */
   loadPacked(resource: StoredResource, packed: PackedObject): void {
     this.collection(resource).load(packed.key, packed)
   }
 
-  /** Creates or replaces an object under a new version, and tells the watches. */
+  /** Creates or replaces an object with a new resource version and notifies watchers. */
   put(resource: StoredResource, object: KubeObject): KubeObject {
     const version = ++this.#version
     const stamped = withVersion(object, version)
@@ -85,7 +79,7 @@ export class SnapshotStore {
     return stamped
   }
 
-  /** Removes an object and tells the watches. Returns what was there. */
+  /** Removes an object, notifies watchers and returns the removed object. */
   remove(resource: StoredResource, namespace: string, name: string): KubeObject | null {
     const collection = this.collection(resource)
     const previous = collection.get(namespace, name)
@@ -101,20 +95,20 @@ export class SnapshotStore {
     for (const listener of this.#listeners) listener(resource, change)
   }
 
-  /** Every object, with `group/resource` that it is stored under. */
+  /** Returns every object with its `group/resource`. */
   all(): readonly { readonly resource: string; readonly object: KubeObject }[] {
     return [...this.#collections].flatMap(([resource, collection]) =>
       collection.list().map(object => ({ resource, object })),
     )
   }
 
-  /** Told of every change of whatever resource, after those who listen to its collection. */
+  /** Subscribes to changes in all resources. Collection listeners are notified first. */
   subscribe(listener: StoreListener): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** Resources that have objects, or had some. */
+  /** Returns the resources that have a collection, which may be empty. */
   resources(): readonly StoredResource[] {
     return [...this.#collections.keys()].map(key => {
       const [group = '', resource = ''] = key.split('/')
@@ -122,7 +116,7 @@ export class SnapshotStore {
     })
   }
 
-  /** Forgets the history of all resources, so that every earlier watch must list again. */
+  /** Discards all history, so watches from earlier versions must relist. */
   compact(): void {
     for (const collection of this.#collections.values()) collection.history.compact(this.#version)
   }

@@ -18,7 +18,7 @@ const printPolicy =
     ]
   }
 
-/** A selector comes in Go's notation: the real server prints it so. */
+/** The API server prints selectors in Go syntax. */
 function parameterCell(reference: unknown): string {
   if (reference === undefined) return '<unset>'
   const name = text(at(reference, 'name'))
@@ -45,7 +45,7 @@ const printBinding: Printer = (object, now) => [
   age(object, now),
 ]
 
-/** Users, groups and service accounts of a role binding, a cell each. */
+/** Returns the Users, Groups and ServiceAccounts cells. */
 function subjectCells(object: KubeObject): readonly [string, string, string] {
   const of = (kind: string): readonly string[] =>
     listOf(at(object, 'subjects'))

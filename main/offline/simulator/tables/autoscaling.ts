@@ -3,7 +3,7 @@ import { integer, shortened, text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Printer } from './print.ts'
 
-/** `cpu: 45%/80%` for each metric, two of them at most. */
+/** Formats up to two metrics, like `cpu: 45%/80%`. */
 function metricsCell(specs: readonly unknown[], statuses: readonly unknown[]): string {
   if (specs.length === 0) return '<none>'
   return shortened(

@@ -9,12 +9,11 @@ export function integer(value: unknown, fallback = 0): number {
   return typeof value === 'number' ? value : fallback
 }
 
-/** Number of fields of a mapping. */
 export function count(value: unknown): number {
   return Object.keys(fieldsOf(value)).length
 }
 
-/** The first `limit` of the texts, then how many more there are. */
+/** Joins the first `limit` items and appends `+ N more...`. */
 export function shortened(
   texts: readonly string[],
   limit: number,

@@ -188,5 +188,5 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
   ],
 }
 
-/** An event's row begins with the time, not with the name. */
+/** Event rows start with the time instead of the name. */
 export const printEventRow = printEvent

@@ -4,7 +4,7 @@ import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell, Printer } from './print.ts'
 
-/** A column of a table, as the API server describes it. */
+/** A `metav1.TableColumnDefinition`. */
 export interface ColumnDefinition {
   readonly name: string
   readonly type: string
@@ -20,7 +20,7 @@ interface CustomTable {
 
 const ageColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }
 
-/** What a version of a custom resource shows; `Age` alone where its definition names nothing. */
+/** Builds the table for a CRD version. Defaults to an Age column if it has no printer columns. */
 export function customTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
   const declared = listOf(at(version, 'additionalPrinterColumns'))
   const definitions = declared.length === 0 ? [ageColumn] : declared

@@ -5,9 +5,8 @@ const day = 24 * hour
 const year = 365 * day
 
 /**
- * A duration in the words of the API server's tables, from `5s` to `3y41d`: two units while
- * small, one later (k8s.io/apimachinery/pkg/util/duration, HumanDuration).
- * @param milliseconds a little below zero counts as zero: clocks differ.
+ * Port of HumanDuration in k8s.io/apimachinery/pkg/util/duration, e.g. `5s` or `3y41d`. Slightly negative
+ * values are treated as zero to tolerate clock skew.
  */
 export function humanDuration(milliseconds: number): string {
   const seconds = Math.trunc(milliseconds / second)
@@ -31,7 +30,7 @@ function two(large: number, largeUnit: string, small: number, smallUnit: string)
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`
 }
 
-/** Age of a timestamp as a cell; `<unknown>` for none, as the API server writes it. */
+/** Returns `<unknown>` for a missing timestamp, like the API server. */
 export function ageCell(timestamp: unknown, now: number): string {
   const time = typeof timestamp === 'string' ? Date.parse(timestamp) : Number.NaN
   return Number.isNaN(time) ? '<unknown>' : humanDuration(now - time)

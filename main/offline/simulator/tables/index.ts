@@ -1,6 +1,6 @@
 /**
- * Tables as the API server prints them: columns (taken from a real server) and the cells of an
- * object, for the built-in kinds and for custom resources.
+ * Prints Table rows like the API server, for built-in kinds and custom resources. The built-in column
+ * definitions were recorded from a real server.
  */
 import { at, type Fields, hasCondition, type KubeObject } from '#shared/kube/index.ts'
 import { admissionPrinters } from './admission.ts'
@@ -33,14 +33,14 @@ const defaultMarks: ReadonlyMap<string, string> = new Map([
   ['IngressClass', 'ingressclass.kubernetes.io/is-default-class'],
 ])
 
-/** Classes that are the default say so beside their name. */
+/** Appends `(default)` to the default StorageClass or IngressClass. */
 function nameOf({ kind, metadata }: KubeObject): string {
   const mark = defaultMarks.get(kind)
   const isDefault = mark !== undefined && metadata.annotations?.[mark] === 'true'
   return `${metadata.name ?? ''}${isDefault ? ' (default)' : ''}`
 }
 
-/** What a row says of the object beside its cells: finished pods are told from the others by it. */
+/** Returns the row conditions that mark completed Pods. */
 export function rowConditions(object: KubeObject): readonly Fields[] | undefined {
   if (object.kind !== 'Pod') return undefined
   const phase = at(object, 'status', 'phase')
@@ -55,7 +55,7 @@ const completed = (reason: string, message: string): Fields => ({
   message,
 })
 
-/** Prints whole rows, the name included. Kinds without a printer of their own show name and age. */
+/** Returns a printer for full rows, including the name. Falls back to name and age for other kinds. */
 export function rowPrinter(
   group: string,
   resource: string,
@@ -67,7 +67,7 @@ export function rowPrinter(
   return (object, now) => columns.map(column => genericCell(column.name, object, now))
 }
 
-/** Rows of a custom resource: its name, then the columns of its definition. */
+/** Prepends the name cell. */
 export function withName(print: Printer): RowPrinter {
   return (object, now) => [nameOf(object), ...print(object, now)]
 }

@@ -115,7 +115,7 @@ export const networkPrinters: Readonly<Record<string, Printer>> = {
   'networking.k8s.io/ingresses': printIngress,
   'networking.k8s.io/ingressclasses': printIngressClass,
   'networking.k8s.io/networkpolicies': printNetworkPolicy,
-  // The real server gives an age here too, for which there is no column.
+  // The API server also returns an age cell here, although there is no Age column.
   'networking.k8s.io/ipaddresses': (object, now) => [
     parentCell(at(object, 'spec', 'parentRef')),
     age(object, now),

@@ -3,16 +3,16 @@ import { text } from './cells.ts'
 
 export type Cell = string | number | boolean | null
 
-/** Cells of an object after its name, as the API server prints them. `now` in ms since the epoch. */
+/** Returns the cells that follow the name. `now` is in milliseconds since the epoch. */
 export type Printer = (object: KubeObject, now: number) => readonly Cell[]
 
-/** `a=b,c=d` of plain labels, as label maps are printed. */
+/** Formats labels as `a=b,c=d`. */
 export function labelsCell(labels: unknown): string {
   const pairs = Object.entries(fieldsOf(labels)).map(([key, value]) => `${key}=${text(value)}`)
   return pairs.length === 0 ? '<none>' : pairs.sort().join(',')
 }
 
-/** A `metav1.LabelSelector` in the notation of label selectors. */
+/** Formats a `metav1.LabelSelector` as a selector string. */
 export function selectorCell(selector: unknown): string {
   const terms = Object.entries(fieldsOf(at(selector, 'matchLabels'))).map(([key, value]) => ({
     key,
@@ -43,7 +43,7 @@ export function selectorCell(selector: unknown): string {
   return terms.length === 0 ? '<none>' : terms.map(({ term }) => term).join(',')
 }
 
-/** Names and images of the containers of a pod template, a cell each. */
+/** Returns the Containers and Images cells for a Pod template. */
 export function containerCells(template: unknown): readonly [string, string] {
   const containers = listOf(at(template, 'spec', 'containers'))
   return [
@@ -70,7 +70,6 @@ export function accessModesCell(modes: unknown): string {
     .join(',')
 }
 
-/** `True`, `False` or `<unset>`. */
 export function booleanCell(value: unknown): string {
   if (typeof value !== 'boolean') return '<unset>'
   return value ? 'True' : 'False'

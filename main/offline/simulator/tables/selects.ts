@@ -5,7 +5,7 @@ import {
   matchesLabels,
 } from '#shared/kube/index.ts'
 
-/** Whether an object's label selector selects another one; one that is missing or unreadable selects nothing. */
+/** A missing or invalid selector matches nothing. */
 export function selects(selector: unknown, object: KubeObject): boolean {
   if (typeof selector !== 'object' || selector === null) return false
   const parsed = labelSelectorOf(selector as LabelSelectorObject)

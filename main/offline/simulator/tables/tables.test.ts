@@ -76,7 +76,6 @@ describe('a JSONPath of a printer column', () => {
   })
 })
 
-/** Values of every wrong type at every usual place. */
 const odd = [null, undefined, 0, 'text', true, [], {}, [null], [[1]], { a: null }]
 
 describe('cells of odd objects', () => {
@@ -108,7 +107,7 @@ describe('cells of odd objects', () => {
           series: value,
         } as unknown as KubeObject
         const cells = resource.print(object, 0)
-        // The server's own tables of addresses have a cell more than columns.
+        // The API server returns an extra cell for IPAddresses.
         if (resource.resource !== 'ipaddresses')
           expect(cells.length, resource.resource).toBe(resource.columns.length)
         for (const cell of cells) expect(['string', 'number', 'boolean', 'object']).toContain(typeof cell)

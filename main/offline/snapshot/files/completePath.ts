@@ -1,12 +1,11 @@
 import { readdir, stat } from 'node:fs/promises'
 import path from 'node:path'
 
-/** No list of completions is read to its end by anyone when it is longer. */
 const mostCompletions = 200
 
 /**
- * Entries of the file system that begin with what was typed, folders with a separator at their
- * end. What cannot be read completes to nothing. A `~` stays as it was typed.
+ * Returns the paths that start with `input`, with a trailing separator for folders. Preserves a leading `~`.
+ * Returns an empty list if the folder cannot be read.
  */
 export async function completePath(typed: string, home: string): Promise<readonly string[]> {
   if (typed === '' || typed === '~') return [`~${path.sep}`]
@@ -40,7 +39,7 @@ async function isFolderAt(file: string): Promise<boolean> {
   try {
     return (await stat(file)).isDirectory()
   } catch {
-    // A link to nowhere is no folder.
+    // Broken symlink.
     return false
   }
 }

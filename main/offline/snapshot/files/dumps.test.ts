@@ -117,7 +117,7 @@ it('an opened dump is an API server that changes nothing and says whose it is', 
   expect(table.rows.map(({ cells }) => cells[0])).toEqual(['berta'])
   const paged = await askJson<{ metadata: { continue: string } }>(socket, '/api/v1/namespaces?limit=1')
   expect(paged.metadata.continue).not.toBe('')
-  // What it holds nothing of it cannot tell of, and it is no server that is alive.
+  // Missing kinds and health checks return 404.
   const lacking = await ask(socket, '/apis/apps/v1/statefulsets')
   expect(JSON.parse(lacking.text)).toMatchObject({ code: 404, reason: 'NotInDump' })
   expect((await ask(socket, '/livez')).status).toBe(404)

@@ -17,47 +17,52 @@ export interface RememberedDump {
 export interface DumpsOptions {
   /** The user's home folder, for paths that begin with `~/`. */
   readonly home: string
-  /** The dumps that the settings hold, in the order in which they were added. */
+  /** Snapshots saved in the settings, in the order they were added. */
   readonly remembered: ReadonlyObservable<readonly RememberedDump[]>
-  /** Writes them to the settings, which come back by `remembered`. */
+  /** Writes the list to the settings, which then updates `saved`. */
   readonly remember: (dumps: readonly RememberedDump[]) => void
-  /** Closes the context of a dump that is removed. */
   readonly closeContext: (context: ContextId) => void
   readonly log: (text: string) => void
-  /** Folder of the sockets' private folders; the system's temporary one by default. */
+  /** Parent of the private socket folders. Defaults to the system temp directory. */
   readonly folder?: string
-  /** The thread's file, where it is not beside the bundled one. */
+  /** Overrides the worker script. */
   readonly workerUrl?: URL
 }
 
-/** Where the server of an opened dump is. `ready` settles when it has read the dump. */
+/** The server of an open snapshot. `ready` resolves once the files are loaded. */
 export interface DumpTarget {
   readonly socketPath: string
-  /** @throws AppError when the dump cannot be read, or was closed */
+  /** @throws AppError if the snapshot cannot be read or was closed */
   readonly ready: () => Promise<void>
   readonly damage: () => AppErrorBody | undefined
 }
 
-/** The listed dumps, and those of them that are open. */
+/** Tracks the known snapshots and which of them are open. */
 export interface Dumps {
   readonly list: ReadonlyObservable<readonly Snapshot[]>
-  /** The dumps as contexts; each reads its paths when it is first connected to. */
+  /** The snapshots as contexts. Each is loaded on first connection. */
   readonly entries: ReadonlyObservable<readonly ContextEntry[]>
   has(context: ContextId): boolean
-  /** Lists paths as one context. @throws AppError `invalid` for a path that is not there */
+  /**
+   * Registers the paths as one context.
+   * @throws AppError `invalid` if a path does not exist
+   */
   add(paths: readonly string[], options: { readonly isRemembered: boolean }): Promise<ContextId>
   remove(context: ContextId): void
   /** Whether the files are assumed to be the whole cluster. */
   isComplete(context: ContextId): boolean
   /** Changes that assumption, and closes the snapshot so that it is read again. */
   setComplete(context: ContextId, isComplete: boolean, options?: { readonly isRemembered: boolean }): void
-  /** @throws AppError `gone` for a dump that is not listed */
+  /** @throws AppError `gone` if the snapshot is not registered */
   target(context: ContextId): Promise<DumpTarget>
-  /** Reads again what failed to be read; nothing else is disturbed. */
+  /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
   retry(context: ContextId): void
-  /** The newest time that the dump says anything of, in milliseconds since the epoch; null for what is no dump or is not read. */
+  /**
+   * The latest timestamp in the snapshot, in milliseconds since the epoch. Null if the context is not a
+   * loaded snapshot.
+   */
   takenAt(context: ContextId): number | null
-  /** Ends the reading or the server of a dump at once. */
+  /** Stops loading or serving the snapshot immediately. */
   close(context: ContextId): void
   closeAll(): Promise<void>
 }
@@ -82,7 +87,7 @@ class ListedDumps implements Dumps {
   readonly #open = new Map<ContextId, OpenDump>()
   readonly #ending = new Set<Promise<void>>()
   readonly #unsubscribe: Unsubscribe
-  /** Dumps that the command line named: listed until the program ends. */
+  /** Snapshots passed on the command line, which are not saved. */
   #passing: readonly RememberedDump[] = []
   /** Overrides the stored `assumeComplete` until the program ends. */
   readonly #isComplete = new Map<ContextId, boolean>()
@@ -235,7 +240,7 @@ class ListedDumps implements Dumps {
   }
 }
 
-/** The same paths are the same dump, in whatever order they are named. */
+/** The ID does not depend on the order of the paths. */
 function idOf(paths: readonly string[]): ContextId {
   const text = [...new Set(paths)].sort().join('\n')
   return `snapshot-${createHash('sha256').update(text).digest('hex').slice(0, 20)}`

@@ -3,7 +3,10 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import { completePath } from './completePath.ts'
 import type { Dumps } from './dumps.ts'
 
-/** Answers the protocol's `snapshots.*`. @param home the user's home folder */
+/**
+ * Handlers for the `snapshots.*` methods.
+ * @param home the user's home folder
+ */
 export function snapshotHandlers(dumps: Dumps, home: string): HandlersOf<'snapshots'> {
   return {
     'snapshots.list': (_params, notify) => observeState(dumps.list, notify),

@@ -1,6 +1,6 @@
 import path from 'node:path'
 
-/** Names of dumps by their paths: base names, told apart by their folders, else by numbers. */
+/** Names each snapshot after its file. Duplicates get the folder name, then a number. */
 export function dumpNames(dumps: readonly (readonly string[])[]): readonly string[] {
   const names = dumps.map(baseName)
   const told = dumps.map((paths, index) => {

@@ -15,26 +15,26 @@ export interface OpenDumpOptions {
   readonly paths: readonly string[]
   readonly assumeComplete?: boolean
   readonly log: (text: string) => void
-  /** Called whenever `reading` is another. */
+  /** Called when `state` changes. */
   readonly changed: () => void
   readonly folder?: string
   readonly workerUrl?: URL
-  /** Bound of the thread's heap in megabytes. */
+  /** Heap limit of the worker. */
   readonly heapMegabytes?: number
 }
 
 type Reading = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'warnings'>
 
 /**
- * One opened dump: a thread that reads it and then serves it at a socket of its own. The thread
- * starts when somebody first waits for it, and ends at once when told to, whatever it does.
+ * Owns the worker that loads a snapshot and serves it on a private socket. The worker starts on the first
+ * call to `ready`, and `close` terminates it immediately.
  */
 export class OpenDump {
   readonly #options: OpenDumpOptions
   #address: Promise<Address> | null = null
   #worker: Worker | null = null
   #ready: Promise<void> | null = null
-  /** Rejects `#ready`; nothing once it is settled. */
+  /** Has no effect once `#ready` has settled. */
   #giveUp: (error: AppError) => void = () => undefined
   #isEnded = false
   #isDamaged = false
@@ -53,7 +53,10 @@ export class OpenDump {
     return (await this.#address).socketPath
   }
 
-  /** Settles when the dump is read and served. @throws AppError */
+  /**
+   * Resolves once the snapshot is being served.
+   * @throws AppError
+   */
   ready(): Promise<void> {
     if (this.#isEnded) return Promise.reject(this.#cancelled())
     this.#ready ??= this.#start()
@@ -64,7 +67,7 @@ export class OpenDump {
     return this.#isDamaged
   }
 
-  /** Reads anew what could not be read. */
+  /** After a failure, makes the next call to `ready` load the snapshot again. */
   retry(): void {
     if (this.#reading.status.phase === 'failed') this.#ready = null
   }
@@ -82,7 +85,7 @@ export class OpenDump {
       this.#giveUp = reject
       this.#run(resolve).catch((error: unknown) => this.#fail(unexpected(error, this.#options.name)))
     })
-    // Whoever waits is told; when nobody does, the status tells all the same.
+    // Avoid an unhandled rejection. The status also reports the error.
     ready.catch(() => undefined)
     return ready
   }
@@ -90,7 +93,7 @@ export class OpenDump {
   async #run(resolve: () => void): Promise<void> {
     const { paths, name, workerUrl, log, assumeComplete = false, heapMegabytes = heapBound() } = this.#options
     const socketPath = await this.socketPath()
-    // A thread that failed leaves its socket behind.
+    // A failed worker leaves its socket behind.
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isEnded) return
     const start: WorkerStart = { serves: 'dump', socketPath, paths, name, assumeComplete }
@@ -120,7 +123,7 @@ export class OpenDump {
         const { files, objects, kinds, held, newest, report } = message
         this.#isDamaged = message.isDamaged
         this.#set({ phase: 'ready', files, objects, kinds, held, newest }, report)
-        // A dump that is served must not keep a program alive that has nothing else to do; one that is read must.
+        // The worker should keep the process alive only while it is loading.
         this.#worker?.unref()
         resolve()
         return
@@ -140,7 +143,7 @@ export class OpenDump {
     this.#worker = null
     void worker?.terminate()
     this.#set({ phase: 'failed', error: body }, found)
-    // Also for those who connect again to a server that is no more.
+    // Later connection attempts must fail too.
     const failed = Promise.reject(new AppError(body))
     failed.catch(() => undefined)
     this.#ready = failed
@@ -163,7 +166,7 @@ export class OpenDump {
 
 const nothingFound = { problems: [], problemCount: 0 } as const
 
-/** In megabytes. The objects themselves are kept outside of the heap. */
+/** The objects themselves are stored outside the heap. */
 function heapBound(): number {
   return Math.round(Math.min(4096, Math.max(512, memoryShare() / 2 ** 20)))
 }

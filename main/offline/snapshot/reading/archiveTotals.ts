@@ -83,7 +83,7 @@ class ArchiveTotals {
         if (this.refusal !== undefined || size + 512 > this.#scanBytes) return
         this.#scanBytes -= size + 512
       }
-    // Read past the padding, because `gunzipped` frees its buffer only at the end of the stream.
+    // Read past the padding, because `decompressGzip` frees its buffer only at the end of the stream.
     await reader.load(reader.start + reader.buffer.length, 65_536)
   }
 

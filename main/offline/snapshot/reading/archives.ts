@@ -7,14 +7,14 @@ import { asBuffer } from './bytes.ts'
 import { Refused } from './files.ts'
 import type { Limits } from './limits.ts'
 
-/** A file within an archive. Its name is a label: nothing is ever written under it. */
+/** A file in an archive. Its name is only displayed and is never used as a path to write to. */
 export interface ArchiveEntry {
   readonly name: string
   readonly size: number
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-/** What all archives of one reading grow to. */
+/** Enforces decompression limits across all archives in a snapshot. */
 export class Expansion {
   readonly #limits: Limits
   #bytes = 0
@@ -25,8 +25,8 @@ export class Expansion {
   }
 
   /**
-   * @param ratioAt how many times the data has grown when this many bytes are expanded
-   * @throws Refused beyond the limits
+   * @param getRatio returns the compression ratio after the given number of decompressed bytes
+   * @throws LimitExceededError
    */
   async *of(
     source: AsyncIterable<Uint8Array>,
@@ -59,7 +59,7 @@ export function archiveType(head: Buffer, name: string): 'gzip' | 'zip' | 'tar' 
   return isTar ? 'tar' : null
 }
 
-/** The content of gzipped bytes. Fails where they are cut off or damaged; what came before is given. */
+/** Decompresses a gzip stream. If it is truncated or corrupt, yields the valid part and then throws. */
 export async function* gunzipped(
   source: AsyncIterable<Uint8Array>,
   expansion: Expansion,
@@ -81,7 +81,7 @@ export async function* gunzipped(
 
 const tarBlockBytes = 512
 
-/** The files of a tar. Each must be read, or left, before the next is asked for. */
+/** Yields the files in a tar. Advancing discards any unread content of the current entry. */
 export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGenerator<ArchiveEntry> {
   const unpacking = extract()
   let trailingZeros = 0
@@ -117,7 +117,7 @@ const zipOptions = {
   validateEntrySizes: true,
 } as const
 
-/** Opens a zip on disk, or one that is in memory. Rejects when it is none. */
+/** Opens a zip from a path or buffer. Rejects if it is not a valid zip. */
 export function openZip(from: string | Buffer): Promise<ZipFile> {
   return new Promise((resolve, reject) => {
     const opened = (error: Error | null, zip: ZipFile | undefined): void => {
@@ -129,7 +129,7 @@ export function openZip(from: string | Buffer): Promise<ZipFile> {
   })
 }
 
-/** Without a declared size, the limit is halved, because it shows only after that much is in memory. */
+/** The limit is halved if the size is unknown, because exceeding it is detected only after buffering. */
 export async function readInnerZip(
   source: AsyncIterable<Buffer>,
   declared: number | undefined,
@@ -161,13 +161,13 @@ export interface ZipEntry {
   open(): AsyncGenerator<Buffer>
 }
 
-/** The files of a zip, which is closed afterwards. */
+/** Yields the files in a zip, then closes it. */
 export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGenerator<ZipEntry> {
   try {
     for (;;) {
       const entry = await nextEntry(zip)
       if (entry === null) return
-      // Names are kept as bytes: as text, yauzl refuses those that lead out of a folder.
+      // Decode names here, because yauzl's decoding rejects paths that escape the archive root.
       const name = (entry.fileName as unknown as Buffer).toString('utf8')
       if (name.endsWith('/')) continue
       yield {

@@ -1,10 +1,9 @@
-/** Bytes with a look ahead at their beginning. */
 export interface Peeked {
-  /** The first bytes, as many as asked for or as there are. */
+  /** The first bytes. Shorter than requested if the source ends early. */
   readonly head: Buffer
   /** The head is the whole source. */
   readonly isComplete: boolean
-  /** All bytes, the head included. Can be read once. */
+  /** All bytes, including the head. Can be iterated only once. */
   readonly bytes: AsyncGenerator<Buffer>
 }
 
@@ -15,7 +14,7 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
   let isDone = false
   let failure: { readonly error: unknown } | undefined
   while (size < length) {
-    // A truncated archive fails only after the bytes before the cut have been delivered.
+    // Defer the error so that the bytes before a truncation are still delivered.
     const next = await iterator.next().catch((error: unknown) => {
       if (size === 0) throw error
       failure = { error }
@@ -54,7 +53,7 @@ export function asBuffer(chunk: Uint8Array): Buffer {
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be'
 
-/** The encoding by the byte order mark, else by where the zero bytes of the first letters are. */
+/** Detects the encoding from the BOM, or else from the position of null bytes. */
 export function encodingOf(head: Buffer): { readonly encoding: Encoding; readonly markLength: number } {
   const [a, b, c] = head
   if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', markLength: 3 }
@@ -67,7 +66,7 @@ export function encodingOf(head: Buffer): { readonly encoding: Encoding; readonl
   return { encoding: 'utf-8', markLength: 0 }
 }
 
-/** UTF-8 without a byte order mark, whatever the encoding was. */
+/** Transcodes to UTF-8 and strips the BOM. */
 export async function* asUtf8(
   source: AsyncIterable<Buffer>,
   encoding: Encoding,
@@ -92,7 +91,7 @@ export async function* asUtf8(
   if (decoder !== null) yield Buffer.from(decoder.decode())
 }
 
-/** Whether text of the encoding holds what no text has: it is some other kind of file. */
+/** Null bytes indicate a binary file, except in UTF-16. */
 export function isBinary(head: Buffer, encoding: Encoding): boolean {
   return encoding === 'utf-8' && head.includes(0)
 }

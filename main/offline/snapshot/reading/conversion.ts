@@ -2,8 +2,8 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
 
 /**
- * The version v1 of an object of an older one, for the kinds that Gatehouse explains: what the API
- * server made of them while it took both. Null for every other kind.
+ * Converts an older CRD or admission configuration to v1, as the API server would. Returns null for other
+ * kinds.
  */
 export function asV1(group: string, version: string, object: KubeObject): KubeObject | null {
   if (version === 'v1') return null
@@ -21,7 +21,10 @@ export function asV1(group: string, version: string, object: KubeObject): KubeOb
   return { ...v1, webhooks: listOf(object.webhooks).map(webhookAsV1) }
 }
 
-/** Where v1beta1 and v1 say nothing, they mean different things (k8s.io/kubernetes/pkg/apis/admissionregistration/v1beta1/defaults.go). */
+/**
+ * Applies the v1beta1 defaults, which differ from v1. Source:
+ * kubernetes/pkg/apis/admissionregistration/v1beta1/defaults.go.
+ */
 function webhookAsV1(webhook: unknown): unknown {
   if (!isMapping(webhook)) return webhook
   return {
@@ -34,7 +37,7 @@ function webhookAsV1(webhook: unknown): unknown {
   }
 }
 
-/** v1 has for each version what v1beta1 may have once for all of them. */
+/** Moves v1beta1's top-level schema, subresources and printer columns into each version. */
 function definitionAsV1(object: KubeObject): KubeObject {
   const spec = fieldsOf(object.spec)
   const { version, versions, validation, subresources, additionalPrinterColumns, ...rest } = spec

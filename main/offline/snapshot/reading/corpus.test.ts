@@ -12,7 +12,7 @@ if (!existsSync(corpus))
 
 const folder = folderForEachTest()
 
-/** What is wrong with files of the corpus on purpose, by what each says of itself. */
+/** These corpus files are intentionally invalid. */
 const justified: Readonly<Record<string, readonly RegExp[]>> = {
   'kubernetes-enhancements/kep3962-sidecar-policy.yaml.invalid': [/:23 Syntax error/],
   'kubernetes-website/broken-failure-policy-ignore-ellipsis.yaml': [

@@ -1,6 +1,5 @@
 import { fieldsOf, isMapping, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
-/** A kind as a CustomResourceDefinition of the dump has it. */
 export interface DefinedKind {
   readonly group: string
   readonly kind: string
@@ -9,11 +8,11 @@ export interface DefinedKind {
   readonly servedVersions: ReadonlySet<string>
 }
 
-/** Names of kinds and versions, as the API server takes them: they are segments of addresses. */
+/** These names become URL path segments, so validate them like the API server does. */
 const label = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/
 const subdomain = /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
 
-/** Null for a definition that lacks what a kind needs, or names it as the API server never would. */
+/** Returns null if the CRD's group, kind or plural is missing or invalid. */
 export function definedKind(definition: KubeObject): DefinedKind | null {
   const spec = fieldsOf(definition.spec)
   const names = fieldsOf(spec.names)

@@ -26,16 +26,15 @@ export interface DocumentReaderOptions {
   readonly intake: Intake
   readonly problems: Problems
   readonly limits: Limits
-  /** Called for each part of a log among the objects. */
+  /** Called for each log section found between objects. */
   readonly log: () => void
-  /** Called now and then, for the progress. */
   readonly tick: () => void
 }
 
-/** Parses the texts that a splitter finds in one file, and hands on the objects. */
+/** Parses the documents that a splitter finds in one file and passes the objects to the collector. */
 export class DocumentReader implements SplitSink {
   readonly #options: DocumentReaderOptions
-  /** Items that say no kind; the end of their list does. */
+  /** Items without a kind, buffered until the list's kind is known. */
   #unnamed: Unnamed[] = []
   #slabs = new Slabs()
   /** An item of a List may refer to an anchor in an earlier item. */
@@ -59,7 +58,10 @@ export class DocumentReader implements SplitSink {
     return true
   }
 
-  /** Counts bytes that the splitter is about to read. @throws Refused after too many without an object */
+  /**
+   * Counts bytes that the splitter is about to read.
+   * @throws LimitExceededError after too many bytes without an object
+   */
   countBytes(bytes: number): void {
     const limit = this.#options.limits.bytesWithoutObject
     if (this.#withoutObject.bytes > limit) throw noObjectIn(`${Math.round(limit / 2 ** 20)} MB`)
@@ -92,7 +94,7 @@ export class DocumentReader implements SplitSink {
     this.#options.log()
   }
 
-  /** What is nested deeper than can be followed is told of itself alone; what stands beside it is read. */
+  /** Reports a stack overflow as a problem with this document, so that the others are still read. */
   #withinStack(line: number, take: () => void): void {
     try {
       take()
@@ -121,7 +123,7 @@ export class DocumentReader implements SplitSink {
     if (parsed === undefined) return
     const head = fieldsOf(parsed)
     const kind = stringOf(head.kind)
-    // kubectl writes it behind the items.
+    // kubectl writes `kind` after `items`.
     if (kind === '' && this.#options.format === 'yaml')
       this.problem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
     this.#options.intake.listEnded(head)
@@ -132,7 +134,7 @@ export class DocumentReader implements SplitSink {
         this.#options.intake.document({ ...head, items: [itemOf(one)] }, this.#place(one.line))
         this.#options.tick()
       }
-    // An object that has a field `items` of its own.
+    // Not a List, but an object with an `items` field.
     else if (kind !== '')
       this.#options.intake.document({ ...head, items: unnamed.map(itemOf) }, this.#place(line))
     else this.problem(unnamed[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
@@ -142,7 +144,7 @@ export class DocumentReader implements SplitSink {
     return { file: this.#options.file, line, hint: this.#options.hint }
   }
 
-  /** The line of the first thing that is no comment: where a reader would look. */
+  /** Returns the first line that is not blank or a comment. */
   #lineOf(text: Buffer, line: number): number {
     if (this.#options.format === 'json') return line
     const begin = text.subarray(0, 4000).toString('latin1').split('\n')
@@ -150,7 +152,10 @@ export class DocumentReader implements SplitSink {
     return line + Math.max(0, index)
   }
 
-  /** The values in a text. Reports an error and returns none if it is invalid. @throws Refused */
+  /**
+   * Reports a problem and returns no values if the text is invalid.
+   * @throws LimitExceededError
+   */
   #parse(bytes: Buffer, line: number, gap?: LineGap): readonly unknown[] {
     const limit = this.#options.limits.documentsWithoutObject
     if (++this.#withoutObject.documents > limit) throw noObjectIn(`${limit.toLocaleString('en')} documents`)
@@ -175,7 +180,7 @@ export class DocumentReader implements SplitSink {
         if (!(error instanceof SyntaxError)) throw error
       }
     }
-    // Counting first needs no tree, which would take 200 MB before it reaches the limit.
+    // Count nodes before parsing, because the tree would use 200 MB before reaching the limit.
     const oversized = text.length > maxNativeJsonLength ? findOversized([{ text }]) : undefined
     if (oversized !== undefined) {
       this.problem(line, oversized.message)

@@ -7,7 +7,7 @@ import { failureWords } from './problems.ts'
 const pieceBytes = 256 * 1024
 const newline = 0x0a
 
-/** Serves the logs that a dump has; of all others it says that it has none. */
+/** Serves container logs from a snapshot. Missing logs return 404. */
 export function dumpPodLogs(files: LogFiles): PodLogs {
   return { read: request => readDumped(files, request) }
 }
@@ -82,12 +82,12 @@ async function readerOf(bytes: LogBytes): Promise<Reader> {
   }
 }
 
-/** Whole lines, several at once. */
+/** Yields chunks that end on a line boundary. */
 async function* piecesOf(reader: Reader, { begin, end }: Range): AsyncGenerator<Buffer> {
   let rest = Buffer.alloc(0)
   for (let at = begin; at < end; at += pieceBytes) {
     const read = await reader.read(at, Math.min(pieceBytes, end - at))
-    // Shorter than it was: somebody writes to the dump.
+    // The file was truncated after it was opened.
     if (read.length === 0) break
     const bytes = rest.length === 0 ? read : Buffer.concat([rest, read])
     const last = bytes.lastIndexOf(newline) + 1
@@ -97,9 +97,9 @@ async function* piecesOf(reader: Reader, { begin, end }: Range): AsyncGenerator<
   if (rest.length > 0) yield Buffer.concat([rest, Buffer.from('\n')])
 }
 
-/** Where the last lines begin. */
+/** Returns the offset of the last `lines` lines. */
 async function tailBegin(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
-  // A newline at the very end ends the last line and begins none.
+  // A trailing newline does not start another line.
   let wanted = lines + (lines === 0 ? 0 : 1)
   if (lines === 0) return end
   for (let at = end; at > begin; ) {
@@ -115,7 +115,7 @@ async function tailBegin(reader: Reader, { begin, end }: Range, lines: number): 
   return begin
 }
 
-/** The part of a pod's file that belongs to one container, between its two marks. */
+/** Finds a container's section between the START and END markers in a Pod's log file. */
 async function sectionOf(
   reader: Reader,
   { namespace, pod }: LogFile,
@@ -134,7 +134,7 @@ async function sectionOf(
     if (begin !== null && end >= 0) return { begin, end: at + end }
     at += piece.length
   }
-  // Cut off in the middle, or without any marks: the pod has one container then.
+  // A missing END marker means the file is truncated. No markers at all means a single container.
   if (begin !== null) return { begin, end: reader.size }
   return at > 0 && !(await hasMarks(reader)) ? whole(reader) : null
 }
@@ -145,7 +145,7 @@ async function hasMarks(reader: Reader): Promise<boolean> {
 
 const time = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)) /
 
-/** Times stand in front of the lines, or they do not: those that are not there cannot be given. */
+/** Applies `since` and strips timestamps unless requested. Missing timestamps cannot be added. */
 function shown(piece: Buffer, { hasTimes, since }: LogRequest): Uint8Array {
   if (hasTimes && since === null) return piece
   const lines = piece.toString('latin1').split('\n').slice(0, -1)

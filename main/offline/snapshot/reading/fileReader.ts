@@ -23,7 +23,7 @@ import { failureWords, type Problems } from './problems.ts'
 import { JsonSplitter } from './splitJson.ts'
 import { YamlSplitter } from './splitYaml.ts'
 
-/** What was passed over, and how far the reading is. */
+/** Progress counters, including skipped files. */
 export interface ReadFigures {
   files: number
   bytes: number
@@ -39,17 +39,15 @@ interface FileReaderOptions {
   readonly figures: ReadFigures
   /** Set if the headers of the archives already exceed a limit. */
   readonly archiveRefusal?: Refused | undefined
-  /** Takes the logs of containers. */
   readonly logs: LogFiles
-  /** Called often, for the progress. */
   readonly tick: () => void
 }
 
-/** Where bytes come from: a file of the disk may be looked into at any place, the others cannot. */
+/** A file on disk or inside an archive. Only files on disk allow random access. */
 interface Source {
-  /** Names it to people. */
+  /** Shown in messages. */
   readonly label: string
-  /** Tells what it is: the label without the endings of compression. */
+  /** The label without compression extensions, used to detect the file type. */
   readonly name: string
   readonly isNamed: boolean
   readonly depth: number
@@ -61,7 +59,7 @@ interface Source {
 const headBytes = 4096
 const chunkBytes = 1024 * 1024
 
-/** Reads files and what is packed in them, and hands on the objects. What cannot be read is told. */
+/** Reads files and archives, passes their objects to the collector and records any problems. */
 export class FileReader {
   readonly #options: FileReaderOptions
   readonly #expansion: Expansion
@@ -73,7 +71,7 @@ export class FileReader {
 
   async read({ path, bytes, isNamed }: DiskFile): Promise<void> {
     const source = { label: path, name: path, isNamed, depth: 0, diskPath: path }
-    // What a folder has besides objects is not even opened.
+    // Log files in a folder are indexed without being opened.
     if (!isNamed && fileUse(path) === 'log') {
       if (!this.#options.logs.takeDisk(path)) this.#options.figures.logs++
       return
@@ -91,7 +89,7 @@ export class FileReader {
     }
   }
 
-  /** Whatever goes wrong within a file is told of that file, and the others are read. */
+  /** Records an error as a problem with this file, so that other files are still read. */
   async #guarded(label: string, read: () => Promise<void>): Promise<void> {
     try {
       await read()

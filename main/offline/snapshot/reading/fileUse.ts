@@ -1,4 +1,4 @@
-/** What a file most likely is, by its name alone. */
+/** The likely content of a file, based on its path. */
 export type FileUse = 'objects' | 'log' | 'other'
 
 const objectName = /\.(?:ya?ml|json|jsonl|ndjson)$/i
@@ -14,19 +14,19 @@ export function fileUse(label: string): FileUse {
 /** `__MACOSX`, or a path segment that starts with a dot, other than `.` and `..`. */
 const hiddenSegment = /(?:^|\/)(?:__MACOSX(?:\/|$)|\.(?!\.?(?:\/|$)))/
 
-/** True for entries of archives that are hidden, or notes that macOS adds. */
+/** Whether an archive entry is hidden or is macOS metadata. */
 export function isHiddenEntry(name: string): boolean {
   return hiddenSegment.test(name)
 }
 
 const objectField = /(?:^|\n|[{,])\s*"?(?:apiVersion|kind)"?\s*:/
 
-/** Whether the first bytes of a file of any name look like objects. */
+/** Whether the start of a file looks like a Kubernetes manifest. */
 export function looksLikeObjects(head: Buffer): boolean {
   return objectField.test(head.toString('latin1'))
 }
 
-/** Compression that is not read here, by the file's first bytes; empty for none. */
+/** Returns the format's name based on its magic bytes, or an empty string. */
 export function foreignCompression(head: Buffer): string {
   const hex = head.subarray(0, 6).toString('hex')
   if (hex.startsWith('fd377a585a00')) return 'xz'

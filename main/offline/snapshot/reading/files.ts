@@ -4,21 +4,18 @@ import path from 'node:path'
 import type { Limits } from './limits.ts'
 import { failureWords, type Problems } from './problems.ts'
 
-/** A file to read. */
 export interface DiskFile {
   readonly path: string
   readonly bytes: number
-  /** True when it was named itself, not found in a folder. */
+  /** True if the user specified this file, rather than a folder containing it. */
   readonly isNamed: boolean
 }
 
-/** Thrown when a bound of the reading is passed; the message says which. */
 export class Refused extends Error {}
 
 /**
- * The files of the paths, folders with all that is in them, each once whatever links lead to it.
- * Hidden entries of folders are left out. What cannot be looked at is told, and so are links that
- * lead out of what was opened: a dump is somebody else's, and must not reach for the files beside it.
+ * Lists files recursively, without duplicates or hidden entries. Unreadable paths are reported as problems.
+ * So are symlinks that point outside `paths`, because snapshots are untrusted.
  */
 export async function listFiles(
   paths: readonly string[],
@@ -39,7 +36,7 @@ export async function listFiles(
   const visit = async (file: string, isNamed: boolean): Promise<void> => {
     const status = await statusOf(file, isNamed, problems)
     if (status === null) return
-    // Links lead in circles, and two paths may name one file.
+    // Resolve the real path to detect symlink cycles and duplicates.
     const real = await realPathOf(file)
     if (real === null || !roots.some(root => isWithin(real, root)))
       problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
@@ -92,7 +89,7 @@ function countFiles(roots: readonly string[], limit: number): number {
   return count
 }
 
-/** Null where there is none: a link of the system may lead to what has no path. */
+/** Returns null if there is no real path, as with some system symlinks. */
 async function realPathOf(file: string): Promise<string | null> {
   try {
     return await realpath(file)
@@ -110,7 +107,7 @@ async function statusOf(file: string, isNamed: boolean, problems: Problems): Pro
   try {
     return await stat(file)
   } catch (error) {
-    // A link to nowhere within a folder is no loss: must-gathers have them.
+    // Ignore broken symlinks inside a folder, which occur in must-gather output.
     const isDeadLink =
       !isNamed &&
       (await lstat(file).then(

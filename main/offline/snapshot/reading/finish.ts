@@ -7,22 +7,22 @@ import { compareAge, type Intake, type Taken, type TakenKind } from './intake.ts
 import type { BuiltInKinds } from './kinds.ts'
 import { furtherKinds, type Placement, placementOf } from './placement.ts'
 
-/** A dump that is read: what a server of it needs. */
+/** A loaded snapshot, ready to be served. */
 export interface FinishedDump {
   readonly store: SnapshotStore
   readonly kinds: FurtherKinds
-  /** `GROUP/RESOURCE` of the kinds of which there are objects, or lists that say that there are none. */
+  /** `group/resource` of each kind that has objects or an empty List in the snapshot. */
   readonly held: ReadonlySet<string>
-  /** Kinds of which there are objects. */
+  /** Number of kinds with at least one object. */
   readonly kindCount: number
   readonly objects: number
-  /** Namespaces that objects are in and that are not in the dump themselves. */
+  /** Number of placeholders added for namespaces that are referenced but not in the snapshot. */
   readonly addedNamespaces: number
 }
 
 const namespaces: StoredResource = { group: '', resource: 'namespaces' }
 
-/** Puts all that was taken in where a server finds it. Empties the intake. */
+/** Moves the collected objects into a store, leaving the collector empty. */
 export function finishDump(intake: Intake, builtIn: BuiltInKinds): FinishedDump {
   convertOldVersions(intake)
   const defined = definedKinds(intake)
@@ -44,13 +44,13 @@ export function finishDump(intake: Intake, builtIn: BuiltInKinds): FinishedDump 
   return { store, kinds: furtherKinds(placements), held, kindCount, objects, addedNamespaces }
 }
 
-/** As discovery names the kind, wherever its objects lie. */
+/** Returns `group/resource` as shown in discovery, which can differ from the storage key. */
 function heldAs({ stored, inferred }: Placement): string {
   const { group, resource } = inferred ?? stored
   return `${group}/${resource}`
 }
 
-/** The kinds that views explain are shown in v1 as well, whatever version the dump has them in. */
+/** Adds v1 copies of older CRDs and admission configurations, because the views expect v1. */
 function convertOldVersions(intake: Intake): void {
   for (const { group, version, kind, objects } of [...intake.kinds.values()]) {
     if (version === 'v1' || (group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io'))
@@ -79,7 +79,7 @@ function objectOf({ bytes }: Taken): KubeObject {
   return parseExact(bytes.toString('utf8')) as KubeObject
 }
 
-/** Gives objects the namespace that their kind's scope asks for: only now is it known of all kinds. */
+/** Adds or removes namespaces to match the kind's scope, which is known only after all CRDs are read. */
 function settle({ objects, kind }: TakenKind, { namespaced }: Placement, intake: Intake): void {
   for (const [key, taken] of [...objects]) {
     if ((taken.namespace !== '') === namespaced) continue
@@ -97,7 +97,7 @@ function fill(
   { objects }: TakenKind,
   placements: ReadonlyMap<TakenKind, Placement>,
 ): void {
-  // A kind that the dump has in several versions of one definition: of each object the newest.
+  // If an object appears in several versions of the same CRD, keep the newest copy.
   const others = [...placements]
     .filter(
       ([taken, other]) =>
@@ -124,7 +124,7 @@ function latestVersion(intake: Intake): number {
   return latest
 }
 
-/** Namespaces that are only named get to be choices too, and say that they are not in the dump. */
+/** Adds placeholders for missing namespaces so that they can be selected in the UI. */
 function addNamespaces(store: SnapshotStore, named: ReadonlySet<string>, intake: Intake): number {
   let added = 0
   for (const name of named) {

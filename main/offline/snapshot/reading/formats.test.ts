@@ -127,7 +127,7 @@ it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () 
   expect(alone.problems).toEqual(
     told.map(name => `in/${name} Skipped a symlink that points outside the opened folder.`),
   )
-  // What was opened too is within, whichever way leads there; a path that is a link itself was meant.
+  // Symlinks into another opened path are allowed, and an opened path can itself be a symlink.
   await symlink('secret', path.join(folder.path, 'meant'))
   const together = await folder.read([path.join(folder.path, 'in'), path.join(folder.path, 'meant')])
   expect(together.all).toEqual([...both, '/namespaces /a'])

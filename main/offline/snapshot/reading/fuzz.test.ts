@@ -39,7 +39,7 @@ it.each(files)(
       const read = await folder.read([await folder.write(name, bad.subarray(0, length))])
       const about = `round ${round}, ${length} of ${good.length} bytes`
       expect(read.objects + read.problems.length, about).toBeGreaterThan(0)
-      // A cut between two documents leaves whole ones, and nothing to tell.
+      // Truncation between two YAML documents cannot be detected.
       if (isCut && read.problems.length === 0) expect(name, about).toBe('stream.yaml')
       expect(read.objects, about).toBeLessThanOrEqual(all + 3)
     }

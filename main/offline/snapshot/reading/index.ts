@@ -1,5 +1,5 @@
 /**
- * Reading of dumps, in a thread of its own: files, folders and archives become the objects and
- * kinds that the in-memory server serves. Nothing is held whole but the objects themselves.
+ * Loads files, folders and archives into the in-memory server, in a worker thread. Input is streamed, so only
+ * the objects stay in memory.
  */
 export { serveDump } from './serveDump.ts'

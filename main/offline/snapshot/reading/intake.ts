@@ -19,15 +19,14 @@ import { shaped } from './shape.ts'
 import { Slabs } from './slabs.ts'
 import { newestTime } from './times.ts'
 
-/** Where something was read. */
 export interface Place {
   readonly file: string
-  /** 1-based; 0 where it is not known. */
+  /** 1-based, or 0 if unknown. */
   readonly line: number
   readonly hint: PathHint | null
 }
 
-/** An object of the dump, packed, with what tells which of two is the newer. */
+/** A serialized object, with the fields needed to pick the newer of two duplicates. */
 export interface Taken {
   readonly bytes: Buffer
   readonly namespace: string
@@ -35,7 +34,7 @@ export interface Taken {
   readonly uid: string
   readonly resourceVersion: number
   readonly generation: number
-  /** The latest time that the object says anything of, as it is written. */
+  /** The latest creation or managedFields timestamp, unparsed. */
   readonly time: string
   readonly file: string
   readonly line: number
@@ -48,17 +47,17 @@ export interface TakenKind {
   readonly kind: string
   /** By namespace and name. */
   readonly objects: Map<string, Taken>
-  /** Plural that the place of a file gave. */
+  /** Plural inferred from a file path, or empty. */
   plural: string
 }
 
-/** Thrown when more is kept than there is room for. */
+/** Thrown when the collected objects exceed the memory limit. */
 export class DumpTooLarge extends Error {}
 
-/** Takes in the objects of all files, the newest of those that are the same. */
+/** Collects the objects from all files, keeping the newest of any duplicates. */
 export class Intake {
   readonly kinds = new Map<string, TakenKind>()
-  /** The files that hold Kustomize's configuration instead of objects. */
+  /** Files that contain Kustomize configuration instead of objects. */
   readonly kustomizations = new Set<string>()
   readonly #problems: Problems
   readonly #builtIn: BuiltInKinds
@@ -78,17 +77,17 @@ export class Intake {
     return this.#objects
   }
 
-  /** The newest version that a node of the dump runs; empty when there is none. */
+  /** The highest kubelet version of any Node, or empty. */
   get kubeletVersion(): string {
     return this.#kubeletVersion
   }
 
-  /** The newest time that an object says anything of, in milliseconds since the epoch; 0 without any. */
+  /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
   get newest(): number {
     return this.#newest
   }
 
-  /** Takes a document: an object, a list of them, or what is neither and is told. */
+  /** Adds an object or a List. Anything else is reported as a problem. */
   document(value: unknown, place: Place): void {
     if (value === null || value === undefined) return
     for (const { value: item } of listItems(fillEmptyLabels(value))) {
@@ -176,7 +175,7 @@ export class Intake {
     }
   }
 
-  /** Puts an object to those of its kind. False when it was there: the newer one stays, which is told when they differ. */
+  /** Returns false for a duplicate. The newer copy is kept, and a problem is reported if they differ. */
   merge(objects: Map<string, Taken>, taken: Taken, kind: string): boolean {
     const key = `${taken.namespace}/${taken.name}`
     const known = objects.get(key)
@@ -186,7 +185,7 @@ export class Intake {
     }
     if (Buffer.compare(known.bytes, taken.bytes) === 0) return false
     const age = compareAge(taken, known)
-    // One state of an object, in two forms: managedFields left out, or another version of its kind.
+    // The same revision in two forms, such as without managedFields or in another API version.
     if (age === 0 && taken.uid === known.uid && taken.resourceVersion > 1) return false
     const isNewer = age > 0
     if (isNewer) objects.set(key, taken)
@@ -241,7 +240,10 @@ function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['
   return latest
 }
 
-/** Positive when `a` is the newer. Versions of two clusters say nothing of each other. */
+/**
+ * Positive if `a` is newer. Timestamps take priority if the UIDs differ, because resource versions from
+ * different clusters are not comparable.
+ */
 export function compareAge(a: Taken, b: Taken): number {
   const byTime = a.time === b.time ? 0 : a.time > b.time ? 1 : -1
   if (a.uid !== b.uid) return byTime || a.resourceVersion - b.resourceVersion

@@ -8,7 +8,7 @@ export interface KnownKind {
   readonly namespaced: boolean
 }
 
-/** The built-in kinds, by group and kind in one version and in any. */
+/** An index of the built-in kinds. */
 export class BuiltInKinds {
   readonly #exact = new Map<string, KnownKind>()
   readonly #anyVersion = new Map<string, KnownKind>()
@@ -38,12 +38,12 @@ export class BuiltInKinds {
     return this.#spellings.get(`${group}/${kind.toLowerCase()}`) ?? kind
   }
 
-  /** The kind in the version that is served, for an object of another. */
+  /** Looks up a kind regardless of its version. */
   inAnyVersion(group: string, kind: string): KnownKind | null {
     return this.#anyVersion.get(`${group}/${kind}`) ?? null
   }
 
-  /** Scope and plural of a kind of the project in a group or version that is not served any more. */
+  /** Returns the plural and scope of a Kubernetes kind whose group or version is not served here. */
   elsewhere(group: string, kind: string): Pick<KnownKind, 'resource' | 'namespaced'> | null {
     const isUpstream = group === '' || !group.includes('.') || group.endsWith('.k8s.io')
     if (!isUpstream) return null
@@ -53,13 +53,13 @@ export class BuiltInKinds {
   }
 }
 
-/** Groups whose kinds are in other groups by now. */
+/** Groups whose kinds are served from another group. */
 const movedGroups = new Set(['extensions', 'events.k8s.io'])
 
 const cluster = (resource: string) => ({ resource, namespaced: false })
 const namespaced = (resource: string) => ({ resource, namespaced: true })
 
-/** Kinds of Kubernetes that are not among the embedded ones, or not any more. */
+/** Kubernetes kinds that were removed or are not in the bundled discovery data. */
 const furtherKinds: ReadonlyMap<string, Pick<KnownKind, 'resource' | 'namespaced'>> = new Map([
   ['APIService', cluster('apiservices')],
   ['CertificateSigningRequest', cluster('certificatesigningrequests')],

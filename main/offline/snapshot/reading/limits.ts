@@ -1,22 +1,22 @@
-/** Bounds of what is read. Each is far above what real dumps have, and keeps a crafted one from doing harm. */
+/** Limits that protect against malicious snapshots. Real snapshots stay well below them. */
 export interface Limits {
-  /** Files of all folders and archives together. */
+  /** Total number of files in all folders and archives. */
   readonly files: number
-  /** Bytes that archives expand to, all together. */
+  /** Total decompressed size of all archives. */
   readonly expandedBytes: number
-  /** Times that a compressed file may grow. All files that grow more share an allowance of `ratioFrom` bytes. */
+  /** Maximum compression ratio. Files above it share an allowance of `ratioAllowanceBytes`. */
   readonly ratio: number
   readonly ratioFrom: number
-  /** Archives within archives. */
+  /** Maximum depth of nested archives. */
   readonly nesting: number
-  /** Bytes of one object's text: etcd refuses objects of more than 1.5 MB. */
+  /** Size of one object's text. For comparison, etcd rejects objects above 1.5 MB. */
   readonly objectBytes: number
   /** Reading a file stops after this many bytes or documents in a row without an object. Logs do not count. */
   readonly bytesWithoutObject: number
   readonly documentsWithoutObject: number
-  /** Bytes of a zip within another archive, which has to be in memory. */
+  /** Size of a nested zip, which must be buffered in memory. */
   readonly innerZipBytes: number
-  /** Bytes of all objects that are kept. */
+  /** Total size of all loaded objects. */
   readonly keptBytes: number
 }
 

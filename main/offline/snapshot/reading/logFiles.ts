@@ -1,19 +1,19 @@
 import { asBuffer } from './bytes.ts'
 
-/** A log of the dump: a file on disk, or the end of one that is packed in an archive. */
+/** A log file on disk, or the tail of one that was read from an archive. */
 export type LogBytes =
   | { readonly type: 'disk'; readonly path: string }
   | {
       readonly type: 'memory'
       readonly bytes: Buffer
-      /** Bytes of the file before these. */
+      /** Number of bytes dropped from the start of the file. */
       readonly missing: number
     }
 
 interface LogPlace {
   readonly namespace: string
   readonly pod: string
-  /** Empty: the file holds the logs of all containers, each between two lines that say so. */
+  /** Empty if the file contains the logs of all containers, separated by marker lines. */
   readonly container: string
   readonly isPrevious: boolean
 }
@@ -25,14 +25,14 @@ export interface LogFile extends LogPlace {
 /** Size limits for logs that are read from archives. */
 const maxLogBytes = 1024 * 1024
 const maxTotalLogBytes = 96 * 1024 * 1024
-/** At least this many packed logs are read. */
+/** At least this many logs are read from archives. */
 export const minPackedLogs = maxTotalLogBytes / maxLogBytes
 
-/** The logs of containers that a dump has. Files on disk are looked into when somebody asks. */
+/** Indexes a snapshot's container logs. Files on disk are read on demand. */
 export class LogFiles {
   readonly #files = new Map<string, LogFile>()
   #kept = 0
-  /** Packed logs of which only the end is kept, and those of which nothing is. */
+  /** Counts of archived logs that exceeded a size limit. */
   cut = 0
   left = 0
 
@@ -40,7 +40,7 @@ export class LogFiles {
     return this.#files.size
   }
 
-  /** Takes a file on disk if it is the log of a container. */
+  /** Returns false if the file is not a container log. */
   takeDisk(path: string): boolean {
     const place = logPlace(path)
     if (place === null) return false
@@ -48,7 +48,7 @@ export class LogFiles {
     return true
   }
 
-  /** Takes a file of an archive if it is the log of a container; reads it then. */
+  /** Reads an archive entry into memory. Returns false if it is not a container log. */
   async takePacked(name: string, source: AsyncIterable<Uint8Array>): Promise<boolean> {
     const place = logPlace(name)
     if (place === null) return false
@@ -63,7 +63,7 @@ export class LogFiles {
     return true
   }
 
-  /** The log of a container; that of its whole pod where there is no other. */
+  /** Falls back to the Pod's combined log file. */
   find(namespace: string, pod: string, container: string, isPrevious: boolean): LogFile | null {
     const whole = isPrevious
       ? null
@@ -80,7 +80,7 @@ function keyOf({ namespace, pod, container, isPrevious }: LogPlace): string {
   return [namespace, pod, container, isPrevious].join('/')
 }
 
-/** Keeps the end, from a line's begin on. */
+/** Keeps the last `maxLogBytes`, starting at a line boundary. */
 async function endOf(
   source: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly bytes: Buffer; readonly missing: number }> {
@@ -100,19 +100,19 @@ async function endOf(
   if (total <= maxLogBytes) return { bytes: kept, missing: 0 }
   const end = kept.subarray(Math.max(0, kept.length - maxLogBytes))
   const line = end.indexOf(0x0a) + 1
-  // A copy: the end alone is kept.
+  // Copy the tail so that the larger buffer can be freed.
   return { bytes: Buffer.from(end.subarray(line)), missing: total - end.length + line }
 }
 
 const name = '[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?'
-/** As `oc adm inspect` and must-gather lay them out. */
+/** The layout of `oc adm inspect` and must-gather. */
 const inspected = new RegExp(
   `(?:^|/)namespaces/(${name})/pods/(${name})/(${name})/${name}/logs/(current|previous)(?:\\.insecure)?\\.log$`,
 )
-/** As `kubectl cluster-info dump --output-directory` does: one file for all containers of a pod. */
+/** The layout of `kubectl cluster-info dump --output-directory`, with one file per Pod. */
 const dumped = new RegExp(`(?:^|/)(${name})/(${name})/logs\\.txt$`)
 
-/** Whose log a file is, by its place; null for every other file. */
+/** Returns null if the path is not that of a container log. */
 export function logPlace(label: string): LogPlace | null {
   const slashed = label.replaceAll('\\', '/')
   const [, namespace, pod, container, which] = inspected.exec(slashed) ?? []

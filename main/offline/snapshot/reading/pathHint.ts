@@ -1,4 +1,4 @@
-/** What the place of a file within a must-gather says of its objects. */
+/** The resource implied by a file's path in must-gather output. */
 export interface PathHint {
   /** Empty for the core group. */
   readonly group: string
@@ -8,8 +8,8 @@ export interface PathHint {
 const dnsName = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/
 
 /**
- * `cluster-scoped-resources/GROUP/PLURAL.yaml`, `…/GROUP/PLURAL/NAME.yaml` and the same below
- * `namespaces/NAMESPACE/`, as `oc adm inspect` writes them. Null for any other place.
+ * Parses the `oc adm inspect` layout: `GROUP/PLURAL.yaml` or `GROUP/PLURAL/NAME.yaml` under
+ * `cluster-scoped-resources/` or `namespaces/NAMESPACE/`. Returns null for other paths.
  */
 export function pathHint(label: string): PathHint | null {
   const parts = label.split(/[/\\]|\s»\s/)

@@ -5,17 +5,17 @@ import type { DefinedKind } from './definitions.ts'
 import type { TakenKind } from './intake.ts'
 import type { BuiltInKinds } from './kinds.ts'
 
-/** Where the objects of one kind and version go. */
+/** How a kind and version is stored and served. */
 export interface Placement {
   readonly stored: StoredResource
   readonly namespaced: boolean
-  /** How the kind is served where nothing else says so. */
+  /** Discovery data for a kind that is neither built in nor served by a CRD. */
   readonly inferred: InferredKind | null
-  /** Built-in `group/version/resource` that the kind stands in for as long as it has no objects itself. */
+  /** The built-in `group/version/resource` to hide if it has no objects, or empty. */
   readonly standsInFor: string
 }
 
-/** Decides where a kind's objects go: built-in, defined by the dump, or inferred from the objects alone. */
+/** Maps a kind using the built-in kinds, then the snapshot's CRDs, then the objects themselves. */
 export function placementOf(
   taken: TakenKind,
   builtIn: BuiltInKinds,
@@ -45,7 +45,7 @@ function inferredAs(
   namespaced: boolean,
   standsInFor: string,
 ): Placement {
-  // Each version by itself: nobody here knows how one becomes the other.
+  // Store each version separately, because no conversion between them is available.
   const stored = { group, resource: `${version}/${resource}` }
   return {
     stored,
@@ -55,7 +55,7 @@ function inferredAs(
   }
 }
 
-/** What the placements say of kinds together. */
+/** Returns the kinds to add to and hide from discovery. */
 export function furtherKinds(placements: ReadonlyMap<TakenKind, Placement>): FurtherKinds {
   const filled = new Set(
     [...placements]

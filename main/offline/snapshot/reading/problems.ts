@@ -1,10 +1,10 @@
 import { errorMessage } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
-/** More are counted, not kept. */
+/** Further problems are only counted. */
 const maxProblems = 1000
 
-/** What could not be read: the first thousand, and how many there are. */
+/** Collects the problems found while reading a snapshot. */
 export class Problems {
   readonly #kept: SnapshotProblem[] = []
   #count = 0
@@ -23,8 +23,8 @@ export class Problems {
   }
 
   /**
-   * @param line 1-based; 0 where no line is to blame
-   * @param harmless set if no object was lost: it appears twice, or the document is unrelated to Kubernetes
+   * @param line 1-based, or 0 if the problem applies to the whole file
+   * @param harmless set if no object was lost, because it is a duplicate or not a Kubernetes object
    */
   add(file: string, line: number, message: string, harmless?: 'duplicate' | 'unrelated'): void {
     this.#count++
@@ -38,7 +38,7 @@ export class Problems {
     })
   }
 
-  /** For a limit that stopped the reading, which must not get lost among the problems that led to it. */
+  /** Used when a limit stops the read, so that the message is not crowded out by earlier problems. */
   addFirst(file: string, message: string): void {
     this.#count++
     this.#kept.unshift({ file, message })
@@ -46,7 +46,7 @@ export class Problems {
   }
 }
 
-/** The system's words for a failure to read, without the path, which stands beside it. */
+/** Describes a read error without the path, which is displayed separately. */
 export function failureWords(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   switch (code) {

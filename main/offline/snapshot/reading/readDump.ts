@@ -12,29 +12,27 @@ import type { Problems } from './problems.ts'
 export interface ReadDumpOptions {
   readonly paths: readonly string[]
   readonly limits?: Limits
-  /** Told no more than ten times a second. */
+  /** Called at most ten times per second. */
   readonly progress?: (progress: DumpProgress) => void
 }
 
 export interface ReadDump extends FinishedDump {
   readonly files: number
-  /** The newest version that a node of the dump runs; empty when there is none. */
+  /** The highest kubelet version of any Node, or empty. */
   readonly kubeletVersion: string
-  /** The newest time that the dump says anything of, in milliseconds since the epoch; 0 without any. */
+  /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
   readonly newest: number
   readonly notes: readonly string[]
   /** The notes that can change a verdict. */
   readonly warnings: readonly string[]
-  /** Logs of containers. */
   readonly logs: LogFiles
 }
 
-/** Milliseconds between two notes of progress. */
 const progressGap = 100
 
 /**
- * Reads all objects of the paths. What cannot be read is in `problems`, which is filled as the
- * reading goes on. @throws Refused, DumpTooLarge for what is beyond the limits as a whole
+ * Reads all objects under the paths, adding per-file errors to `problems`.
+ * @throws LimitExceededError or SnapshotTooLargeError if the whole snapshot exceeds a limit
  */
 export async function readDump(
   { paths, limits = defaultLimits, progress = () => undefined }: ReadDumpOptions,

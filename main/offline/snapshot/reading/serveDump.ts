@@ -9,7 +9,7 @@ import { defaultLimits } from './limits.ts'
 import { Problems } from './problems.ts'
 import { type ReadDump, readDump } from './readDump.ts'
 
-/** Reads a dump, tells how that went, and serves it until the thread is ended. */
+/** Reads a snapshot, reports the result and serves it until the worker is terminated. */
 export async function serveDump(
   { paths, name, socketPath, assumeComplete = false }: Extract<WorkerStart, { readonly serves: 'dump' }>,
   tell: (message: FromWorker) => void,
@@ -101,7 +101,7 @@ function wordsFor(error: unknown, name: string): AppErrorBody | null {
   }
 }
 
-/** No object says which version the server had; its nodes' kubelets are as new as it, or older. */
+/** Snapshots do not record the server version, so use the kubelet version as a lower bound. */
 function versionOf({ kubeletVersion }: ReadDump): object {
   const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(kubeletVersion) ?? []
   if (kubeletVersion === '') return { major, minor, gitVersion: 'dump' }

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 
-/** Makes an object of what a file holds: fields of a wrong shape go, those that a server sets are given. */
+/** Drops metadata fields of the wrong type and fills in the UID and resource version. */
 export function shaped(
   value: Fields,
   apiVersion: string,
@@ -50,7 +50,7 @@ function keepTexts(metadata: Record<string, unknown>, field: string): void {
   )
 }
 
-/** The same object has the same one in every reading. */
+/** Deterministic, so an object keeps its UID when the snapshot is reloaded. */
 function uidOf(identity: string): string {
   const hex = hash('sha256', identity)
   return [

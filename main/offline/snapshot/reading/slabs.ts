@@ -1,12 +1,12 @@
 const slabBytes = 4 * 1024 * 1024
 
-/** Keeps many texts as UTF-8 outside of the heap, in few large pieces of memory. */
+/** Stores strings as UTF-8 in large buffers outside the JS heap. */
 export class Slabs {
   #slab: Buffer = Buffer.alloc(0)
   #used = 0
   #bytes = 0
 
-  /** Bytes of all texts. */
+  /** Total size of the stored strings. */
   get bytes(): number {
     return this.#bytes
   }

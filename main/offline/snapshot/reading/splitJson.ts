@@ -26,14 +26,12 @@ function nextSignificant(chunk: Buffer, from: number): number {
 }
 
 const emptyHead = Buffer.from('{}')
-/** `#captureFrom` while nothing is captured. */
 const nowhere = -1
 
 /**
- * Splits JSON values that follow each other, and the elements of their `items` (or of an array
- * that is the whole value) into texts of their own. Looks at bytes alone: what is between the
- * brackets is judged by whoever parses it. Also takes the flow style of YAML with its comments,
- * and the logs that `kubectl cluster-info dump` writes among its lists.
+ * Splits concatenated JSON values, and the elements of their `items` or of a top-level array, into separate
+ * buffers without validating them. Also accepts flow-style YAML with comments, and skips the logs in `kubectl
+ * cluster-info dump` output.
  */
 export class JsonSplitter implements Splitter {
   readonly #sink: SplitSink
@@ -44,17 +42,17 @@ export class JsonSplitter implements Splitter {
   #inString = false
   #isEscaped = false
   #inComment = false
-  /** Where in the present chunk the capture goes on. */
+  /** Start of the capture in the current chunk. */
   #captureFrom = nowhere
-  /** What is captured of earlier chunks. */
+  /** Bytes captured from earlier chunks. */
   #captured: Buffer[] = []
   #capturedBytes = 0
   #captureLine = 0
   #isTooLarge = false
-  /** Line of the whole value, and its text up to the bracket of its items. */
+  /** First line of the top-level value, and its text up to the opening bracket of `items`. */
   #headLine = 0
   #head: Buffer[] = []
-  /** Depth within the array whose elements are split off; 0 while there is none. */
+  /** Depth of the array being split, or 0 outside it. */
   #itemDepth = 0
   #hadItems = false
   #gap = { afterLine: 0, lines: 0 }
@@ -98,7 +96,7 @@ export class JsonSplitter implements Splitter {
       line,
       'The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
     )
-    // The items that came before are whole.
+    // The earlier items are still valid.
     if (this.#itemDepth > 0 || this.#hadItems) this.#sink.head(emptyHead, this.#headLine)
   }
 
@@ -118,7 +116,7 @@ export class JsonSplitter implements Splitter {
     if (this.#itemDepth === 0) this.#startCapture(index)
   }
 
-  /** A byte outside of strings within a value. */
+  /** Handles a byte that is inside a value but not inside a string. */
   #structural(chunk: Buffer, index: number, byte: number): void {
     switch (byte) {
       case quote:

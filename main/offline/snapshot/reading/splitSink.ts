@@ -1,19 +1,19 @@
 import type { LineGap } from '#shared/manifest/lines.ts'
 
-/** Takes the parts of a text as a splitter finds them, in their order. Lines are 1-based. */
+/** Receives a splitter's output in order. Line numbers are 1-based. */
 export interface SplitSink {
   /** A whole document or JSON value. */
   value(text: Buffer, line: number): void
-  /** An element of the `items` of a document whose `head` comes after the last of them. */
+  /** An element of `items`. `onListEnd` follows the last one. */
   item(text: Buffer, line: number): void
-  /** The document whose items came before, without them. */
+  /** The enclosing list, with its items removed. */
   head(text: Buffer, line: number, gap?: LineGap): void
   problem(line: number, message: string): void
-  /** A part of a log that stands among the objects was passed over. */
+  /** A log section was skipped. */
   log(): void
 }
 
-/** Splits text that comes in pieces into the texts of objects, without ever holding all of it. */
+/** Incrementally splits a stream into objects, without buffering the whole input. */
 export interface Splitter {
   /** True inside a container log, which may be of any size. */
   readonly isInLog: boolean

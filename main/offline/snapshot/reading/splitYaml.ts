@@ -33,7 +33,7 @@ export class YamlSplitter implements Splitter {
   #isComplete = false
   /** The last key sorts before `apiVersion`, as `addressType` does, so it may belong to the next object. */
   #isAfterEarlyKey = false
-  /** The lines of the items, which the document's own text lacks. */
+  /** The item lines that were removed from the document's text. */
   #gap = { afterLine: 0, lines: 0 }
   #hadItems = false
   #isInItem = false
@@ -57,7 +57,7 @@ export class YamlSplitter implements Splitter {
       else this.#takeRest(chunk.subarray(from, at + 1))
       from = at + 1
     }
-    // Of a line that is too long, the start is enough.
+    // Stop buffering a line once it exceeds the limit.
     if (from === chunk.length || this.#restBytes > this.#limit) return
     this.#rest.push(chunk.subarray(from))
     this.#restBytes += chunk.length - from
@@ -142,7 +142,7 @@ export class YamlSplitter implements Splitter {
     return true
   }
 
-  /** Returns false if the items are over and the line belongs to the document. */
+  /** Returns false if the line is past the end of `items`. */
   #takeInItems(chunk: Buffer, from: number, to: number, column: number): boolean {
     if (column >= 0) {
       const isDash = chunk[from + column] === dash && isEndOrSpace(chunk[from + column + 1])

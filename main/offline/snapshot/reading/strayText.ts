@@ -9,12 +9,12 @@ export const logStart = '==== START logs'
 export const logEnd = '==== END logs'
 
 /**
- * What stands between JSON values: separators, the logs that `kubectl cluster-info dump` writes
- * among its lists, or something that does not belong there, which is told once a run.
+ * Scans the text between JSON values. Skips separators and the logs in `kubectl cluster-info dump` output,
+ * and reports any other text once per gap.
  */
 export class StrayText {
   readonly #sink: SplitSink
-  /** Beginning of the present line. */
+  /** The start of the current line. */
   #text = ''
   #line = 0
   #inLog = false
@@ -28,7 +28,7 @@ export class StrayText {
     return this.#inLog
   }
 
-  /** Whether a byte between the values begins one; else it is taken in. */
+  /** Consumes a byte and returns true if it starts a JSON value. */
   isStart(byte: number, line: number): boolean {
     if (byte === newline) {
       this.end()
@@ -46,7 +46,7 @@ export class StrayText {
     return false
   }
 
-  /** The line is over. */
+  /** Finishes the current line. */
   end(): void {
     const text = this.#text
     this.#text = ''

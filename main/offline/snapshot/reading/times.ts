@@ -1,10 +1,8 @@
 import { type Fields, fieldsOf, objectsAt } from '#shared/kube/index.ts'
 
 /**
- * The newest time at which something happened by what an object says: who wrote it, its conditions,
- * an event, a lease. Times that lie ahead, such as the end of a certificate, are no such times.
- * @param written when it was last written
- * @returns milliseconds since the epoch; 0 without any
+ * Returns the object's latest write, condition, event or lease timestamp. Ignores future times.
+ * @returns milliseconds since the epoch, or 0 if there is none
  */
 export function newestTime(object: Fields, written: string, now = Date.now()): number {
   const { status, spec, series } = object

@@ -4,7 +4,11 @@ import { stampOf } from '../../lifecycle/deletion.ts'
 import { integer, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
-/** A pod on the node that a Binding names. @param now milliseconds since the epoch. @throws StatusError 400, 409 */
+/**
+ * Assigns the Pod to the Binding's node.
+ * @param now milliseconds since the epoch
+ * @throws StatusError 400, 409
+ */
 export function bound(pod: KubeObject, binding: JsonObject, now: number): KubeObject {
   const { name } = pod.metadata
   const node = text(at(binding, 'target', 'name'))
@@ -30,15 +34,17 @@ export function bound(pod: KubeObject, binding: JsonObject, now: number): KubeOb
   }
 }
 
-/** A Scale as it is sent: a wish for none is left out, as Go leaves out what is zero. */
+/** Omits zero replicas, like Go's `omitempty`. */
 export function shownScale(scale: Readonly<Record<string, unknown>>): object {
   return at(scale, 'spec', 'replicas') === 0 ? { ...scale, spec: {} } : scale
 }
 
-/** Seconds that a token lasts when nobody says how long. */
 const usualLife = 3600
 
-/** A TokenRequest with a token in it that no server takes, and that says so. @param now milliseconds since the epoch */
+/**
+ * Completes a TokenRequest with a fake token that is labeled as simulated.
+ * @param now milliseconds since the epoch
+ */
 export function simulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
   const spec = fieldsOf(request.spec) as JsonObject
   const seconds = integer(spec.expirationSeconds, usualLife)
@@ -57,7 +63,9 @@ export function simulatedToken(account: KubeObject, request: JsonObject, now: nu
   }
 }
 
-/** A new Job selects its own pods, by labels that its template gets too. Source: kubernetes/pkg/registry/batch/job/strategy.go. */
+/**
+ * Generates a new Job's selector and template labels. Source: kubernetes/pkg/registry/batch/job/strategy.go.
+ */
 export function withOwnSelector(job: JsonObject): JsonObject {
   const spec = fieldsOf(job.spec) as JsonObject
   if (spec.manualSelector === true) return job
@@ -75,7 +83,7 @@ export function withOwnSelector(job: JsonObject): JsonObject {
   const isLabelled = Object.keys(fieldsOf(said.labels)).length > 0
   return {
     ...job,
-    // A job without labels has those of its template, by default.
+    // A Job's labels default to its template's labels.
     metadata: isLabelled ? said : { ...said, labels: templateLabels },
     spec: {
       ...spec,

@@ -2,7 +2,7 @@ import type { Trace, TraceRequest, TraceStatus } from '#shared/apiserver/request
 import { ownValue } from '#shared/kube/index.ts'
 import { StatusError } from '../status.ts'
 
-/** A status of admission as the server sends it, with details that clients read. */
+/** Converts an admission failure to the API server's Status, including its `details`. */
 export function statusError(status: TraceStatus, request: TraceRequest, trace: Trace): StatusError {
   const { code, reason, message } = status
   const details = detailsOf(status, request, trace)
@@ -22,7 +22,7 @@ function detailsOf(
   if (reason === 'Invalid' && by?.phase === 'schema') return invalidDetails(causes, request, trace)
   const { group, resource } = request.resource
   const about = aboutOf(message)
-  // What is not there is no part of the request, but the namespace or another object.
+  // NotFound refers to the namespace or another object, not to the object in the request.
   const missing = reason === 'NotFound' ? /^([a-z]+)((?:\.[a-z0-9.-]+)?) "/.exec(message) : null
   if (missing !== null)
     return { name: about, ...(missing[2] ? { group: missing[2].slice(1) } : {}), kind: missing[1] }
@@ -35,7 +35,7 @@ function detailsOf(
   return all === undefined ? details : { ...details, causes: all }
 }
 
-/** Clients read from the cause that a namespace is on its way out. Source: apiserver, NamespaceLifecycle. */
+/** Clients use this cause to detect a terminating namespace. Source: apiserver, NamespaceLifecycle. */
 function terminating(message: string): readonly object[] | undefined {
   const [, name] = /in namespace (\S+) because it is being terminated$/.exec(message) ?? []
   if (name === undefined) return undefined
@@ -48,10 +48,9 @@ function terminating(message: string): readonly object[] | undefined {
   ]
 }
 
-/** Name in messages like `pods "web" is forbidden: …`. */
+/** Extracts the name from messages like `pods "web" is forbidden: …`. */
 const aboutOf = (message: string): string => /^[^ ]+ "([^"]*)" (?:is|not|already)/.exec(message)?.[1] ?? ''
 
-/** The problems of an object, one cause each. */
 function invalidDetails(causes: TraceStatus['causes'], { kind, name }: TraceRequest, trace: Trace): object {
   const metadata = trace.objects.at(-1)?.metadata
   const own_ = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata)

@@ -3,14 +3,14 @@ import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { isOver } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 
-/** Told of every object that a client wrote, as it was and as it is; null where there was or is none. */
+/** Called after each client write. `before` is null for a create, and `after` for a delete. */
 export type WriteListener = (
   resource: StoredResource,
   before: KubeObject | null,
   after: KubeObject | null,
 ) => void
 
-/** Puts what writes made into the store. All of it is in memory, and gone with the program. */
+/** Commits writes to the in-memory store and notifies the listener. */
 export class Commit {
   readonly #store: SnapshotStore
   readonly #tell: WriteListener
@@ -26,7 +26,7 @@ export class Commit {
     return stored
   }
 
-  /** What differs in nothing but times of managers is not written, as the real server has it. */
+  /** Skips the write if only managedFields timestamps changed, like the API server. */
   update(resource: StoredResource, before: KubeObject, object: KubeObject): KubeObject {
     if (sameJson(comparable(before), comparable(object))) return before
     if (isOver(object as never, resource)) {

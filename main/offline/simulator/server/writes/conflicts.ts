@@ -23,7 +23,7 @@ export function alreadyThere(
   return new StatusError(409, 'AlreadyExists', message, { details: detailsOf(resource, name), warnings })
 }
 
-/** Why a write does not fit what is stored: another version or another object; null where it does. */
+/** Returns a Conflict error if the UID or resource version differs from the stored object's. */
 export function conflictOf(
   resource: ServedResource,
   { metadata }: KubeObject,
@@ -49,8 +49,8 @@ function conflict(resource: Qualified, name: string, why: string): StatusError {
 }
 
 /**
- * Why a deletion is not for the object that is stored; null where it is. Source: apiserver,
- * pkg/registry/rest/delete.go, which names kinds where all others name resources.
+ * Returns a Conflict error if a delete precondition fails. Unlike other errors, it names the kind rather than
+ * the resource. Source: apiserver/pkg/registry/rest/delete.go.
  */
 export function preconditionConflict(
   { group, kind }: Pick<ServedResource, 'group' | 'kind'>,
@@ -72,7 +72,10 @@ export function preconditionConflict(
   return null
 }
 
-/** Custom resources are replaced only by those who say which version. @throws StatusError 422 */
+/**
+ * Custom resources do not allow unconditional updates.
+ * @throws StatusError 422
+ */
 export function checkVersionSaid(
   { group, resource }: ServedResource,
   name: string,

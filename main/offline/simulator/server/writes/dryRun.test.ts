@@ -127,7 +127,7 @@ describe('a dry run', () => {
     ['PATCH', `${shop}/configmaps/feature-flags`, {}, { 'content-type': merge }],
     ['DELETE', `${shop}/configmaps/feature-flags`, undefined, {}],
     ['DELETE', `${shop}/configmaps`, undefined, {}],
-    // The body of a deletion counts, and not what the path says beside it.
+    // DeleteOptions in the body override the query parameters.
     ['DELETE', `${shop}/configmaps/feature-flags?dryRun=All`, { gracePeriodSeconds: 0 }, {}],
   ])(
     '%s %s that is none is refused, and says that dry runs are taken',

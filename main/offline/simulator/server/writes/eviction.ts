@@ -7,8 +7,9 @@ import { StatusError } from '../status.ts'
 const budgets = { group: 'policy', resource: 'poddisruptionbudgets' }
 
 /**
- * Whether budgets let a pod be evicted. Source: kubernetes/pkg/registry/core/pod/storage/eviction.go.
- * @returns the budget that this eviction uses up a part of; null where none has a say
+ * Checks an eviction against PodDisruptionBudgets. Source:
+ * kubernetes/pkg/registry/core/pod/storage/eviction.go.
+ * @returns the PDB to decrement, or null if none applies
  * @throws StatusError 403, 429, 500
  */
 export function budgetOf(store: SnapshotStore, pod: KubeObject): KubeObject | null {
@@ -33,7 +34,7 @@ export function budgetOf(store: SnapshotStore, pod: KubeObject): KubeObject | nu
   return budget
 }
 
-/** A pod that is not ready may go where the budget says so, or where the others are healthy enough. */
+/** An unready Pod can be evicted if the policy is AlwaysAllow or enough other Pods are healthy. */
 function isUnhealthyAndFree(pod: KubeObject, budget: KubeObject): boolean {
   if (hasCondition(pod, 'Ready')) return false
   if (at(budget, 'spec', 'unhealthyPodEvictionPolicy') === 'AlwaysAllow') return true
@@ -43,7 +44,7 @@ function isUnhealthyAndFree(pod: KubeObject, budget: KubeObject): boolean {
   return (desired ?? 0) > 0 && (current ?? 0) >= (desired ?? 0)
 }
 
-/** @throws StatusError 403, 429 where the budget has nothing left */
+/** @throws StatusError 403 or 429 if the PDB allows no disruptions */
 function refuseOver(budget: KubeObject): void {
   const { name, generation = 0 } = budget.metadata
   const status = fieldsOf(budget.status)
@@ -70,7 +71,10 @@ function tooMany(message: string, more: object): StatusError {
   return new StatusError(429, 'TooManyRequests', said, { details })
 }
 
-/** The budget with one disruption less to allow, until the pod is seen to be gone. @param now milliseconds since the epoch */
+/**
+ * Decrements `disruptionsAllowed` and adds the Pod to `disruptedPods`.
+ * @param now milliseconds since the epoch
+ */
 export function usedUp(budget: KubeObject, pod: string, now: number): KubeObject {
   const status = fieldsOf(budget.status)
   const disruptedPods = { ...fieldsOf(status.disruptedPods), [pod]: stampOf(now) }

@@ -1,7 +1,6 @@
 /**
- * Writes on the objects in memory: each goes the way through admission (`shared/admission`) that the real
- * server would lead it, with webhooks that are simulated. Those with `dryRun=All` end there; the others
- * are stored, where the server takes them.
+ * Handles writes to the in-memory store. Each write runs through the admission chain with simulated webhooks,
+ * and is then stored unless it is a dry run.
  */
 export { shownScale } from './actions.ts'
 export type { WriteListener } from './commit.ts'

@@ -8,7 +8,10 @@ import { text } from '../../tables/index.ts'
 import { badRequest, StatusError } from '../status.ts'
 import { invalidOptions } from './options.ts'
 
-/** Shape of a kind, its metadata as every kind has them. @param anyKind schema of a built-in kind */
+/**
+ * Returns the merge shape of a kind.
+ * @param builtInSchema schema of any built-in kind, which supplies the shape of ObjectMeta
+ */
 export function shapeOf(schema: SchemaKnown, anyKind: SchemaKnown): Shape {
   const shape = schema.state === 'known' ? shapeOfSchema(schema) : unknownShape
   const metadata = anyKind.state === 'known' ? shapeOfSchema(anyKind).field('metadata') : unknownShape
@@ -23,7 +26,7 @@ export interface Writing {
   readonly now: number
 }
 
-/** Whom the fields belong to after a write that is no apply. */
+/** Returns managedFields after a write other than server-side apply. */
 export function ownersAfterUpdate(
   updated: KubeObject,
   subresource: string,
@@ -36,7 +39,7 @@ export function ownersAfterUpdate(
 
 const template = { metadata: {}, spec: { containers: null } }
 
-/** What structs of Go have when nothing is set, by kind: nobody owns that a part is there at all. */
+/** Go zero values of each kind's spec. These fields always exist, so no manager owns their presence. */
 const emptySpecs: Readonly<Record<string, object>> = {
   CronJob: { jobTemplate: { metadata: {}, spec: { template } } },
   CustomResourceDefinition: { group: '', names: { plural: '', kind: '' }, scope: '', versions: null },
@@ -48,14 +51,17 @@ const emptySpecs: Readonly<Record<string, object>> = {
   StatefulSet: { selector: null, template, updateStrategy: {} },
 }
 
-/** What the server compares a new object with. Custom resources are no structs. */
+/** Returns the zero value that a new object is compared with. Custom resources have none. */
 function emptyOf({ apiVersion, kind, spec }: KubeObject): KubeObject | null {
   const isStruct = spec !== undefined && (!apiVersion.includes('.') || apiVersion.includes('.k8s.io/'))
   if (!isStruct) return null
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'], spec: emptySpecs[kind] ?? {} }
 }
 
-/** The object that server-side apply makes. @throws StatusError 409 where others own what it wants to change */
+/**
+ * Returns the result of server-side apply.
+ * @throws StatusError 409 on field ownership conflicts
+ */
 export function appliedTo(
   applied: KubeObject,
   force: boolean,
@@ -105,7 +111,10 @@ function conflictText(conflicts: readonly Conflict[]): string {
   return `Apply failed with ${conflicts.length} conflicts: ${lines.join('\n')}`
 }
 
-/** What an apply has to say beside its object. @throws StatusError 400, 422 */
+/**
+ * Requires a field manager and rejects managedFields in the body.
+ * @throws StatusError 400, 422
+ */
 export function checkApply(applied: KubeObject, manager: unknown): void {
   if (text(manager) === '')
     throw invalidOptions('PatchOptions', {
@@ -117,7 +126,7 @@ export function checkApply(applied: KubeObject, manager: unknown): void {
     throw badRequest('metadata.managedFields must be nil')
 }
 
-/** The manager that a client is where it names none. Source: apiserver, pkg/endpoints/handlers/create.go. */
+/** Falls back to the User-Agent prefix. Source: apiserver/pkg/endpoints/handlers/create.go. */
 export function managerOf(fieldManager: unknown, userAgent: string): string {
   const named = text(fieldManager)
   if (named !== '') return named

@@ -6,7 +6,7 @@ export type OptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | '
 
 const group = 'meta.k8s.io'
 
-/** Options of a write as its query says them. @throws StatusError 400, 422 */
+/** @throws StatusError 400 or 422 for invalid options */
 export function queryOptions(query: URLSearchParams, kind: OptionsKind): JsonObject {
   const manager = query.get('fieldManager') ?? ''
   const validation = query.get('fieldValidation') ?? ''
@@ -32,7 +32,7 @@ function deleteOptions(query: URLSearchParams): JsonObject {
   }
 }
 
-/** Options of a delete as its body says them. @throws StatusError 422 */
+/** @throws StatusError 422 for invalid options */
 export function bodyOptions(body: unknown): JsonObject {
   const { kind: _kind, apiVersion: _version, ...rest } = objectOf(body)
   return validated('DeleteOptions', rest)
@@ -48,7 +48,7 @@ function validated(kind: OptionsKind, options: JsonObject): JsonObject {
   if (!['', 'Background', 'Foreground', 'Orphan'].includes(policy))
     throw unsupported(kind, 'propagationPolicy', policy, ['Background', 'Foreground', 'Orphan', 'nil'])
   if (policy !== '' && typeof options.orphanDependents === 'boolean') throw bothPolicies(policy)
-  // Of a patch, admission sees the options of an update.
+  // Admission receives UpdateOptions for a patch.
   return {
     kind: kind === 'PatchOptions' ? 'UpdateOptions' : kind,
     apiVersion: `${group}/v1`,
@@ -56,7 +56,6 @@ function validated(kind: OptionsKind, options: JsonObject): JsonObject {
   }
 }
 
-/** Whether the options ask for a dry run. */
 export const isDryRun = ({ dryRun }: JsonObject): boolean => listOf(dryRun).length > 0
 
 function unsupported(

@@ -13,19 +13,22 @@ const applyPatch = 'application/apply-patch+yaml'
 
 export const isApply = (mediaType: string): boolean => mediaType === applyPatch
 
-/** Operations that a JSON patch may have: the limit of the real server. */
+/** The API server's limit on operations in a JSON patch. */
 const mostOperations = 10_000
 
 /**
- * @param type of the object, for strategic merge patches; null where its kind takes none
- * @throws StatusError 415 for a patch of a type that is not taken
+ * @param schema the object's schema, or null if its kind does not support strategic merge patches
+ * @throws StatusError 415 for an unsupported patch type
  */
 export function checkPatchType(mediaType: string, type: SchemaSet | null): void {
   const takes = [jsonPatch, mergePatch, ...(type === null ? [] : [strategicPatch]), applyPatch]
   if (!takes.includes(mediaType)) throw unsupportedMediaType(takes)
 }
 
-/** The body of an apply, which may be YAML. @throws StatusError 400 */
+/**
+ * Parses a YAML or JSON body.
+ * @throws StatusError 400
+ */
 export function appliedBody(body: string): unknown {
   const parsed = readValues(body)
   if (!parsed.ok) throw badRequest(`error decoding YAML: ${parsed.message}`)
@@ -33,7 +36,7 @@ export function appliedBody(body: string): unknown {
 }
 
 /**
- * The object as a patch of a type that is taken leaves it.
+ * Applies a patch whose type has passed `checkPatchType`.
  * @throws StatusError 400, 413, 422
  */
 export function patched(
@@ -63,13 +66,13 @@ function byOperations(object: JsonObject, patch: unknown): JsonObject {
   return result.document as JsonObject
 }
 
-/** The real server says no more either. */
+/** The real API server gives no further detail either. */
 const notApplicable = (): StatusError =>
   new StatusError(422, 'Invalid', 'the server rejected our request due to an error in our request', {
     details: {},
   })
 
-/** A JSON merge patch, RFC 7386. */
+/** Applies a JSON merge patch (RFC 7386). */
 export function merged(object: JsonObject, patch: JsonObject): JsonObject {
   const result: Record<string, Json> = Object.assign(Object.create(null), object)
   for (const [name, value] of Object.entries(patch)) {

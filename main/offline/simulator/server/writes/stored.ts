@@ -8,8 +8,7 @@ import { text } from '../../tables/index.ts'
 import { withOwnSelector } from './actions.ts'
 
 /**
- * Built-in resources whose generation the server counts (`PrepareForCreate` of their strategies in
- * kubernetes/pkg/registry).
+ * Built-in resources that track `metadata.generation`. Source: `PrepareForCreate` in kubernetes/pkg/registry.
  */
 const counted = new Set([
   ...['/pods', '/replicationcontrollers', 'apiextensions.k8s.io/customresourcedefinitions'],
@@ -29,7 +28,6 @@ const counted = new Set([
   ].map(each => `admissionregistration.k8s.io/${each}`),
 ])
 
-/** How an object would be stored. */
 export interface Storing {
   readonly resource: ServedResource
   readonly kind: GroupVersionKind
@@ -38,7 +36,7 @@ export interface Storing {
   readonly now: number
 }
 
-/** A new object with what the server itself writes: uid, time, generation, an empty status. */
+/** Sets the server-managed fields: UID, creation timestamp, generation and initial status. */
 export function storedNew(object: JsonObject, storing: Storing): JsonObject {
   const { resource, now } = storing
   const hasStatus = resource.subresources.includes('status')
@@ -53,7 +51,7 @@ export function storedNew(object: JsonObject, storing: Storing): JsonObject {
   return ofKind({ ...filled, metadata }, resource)
 }
 
-/** What the strategies of single kinds add to a new object. Source: kubernetes/pkg/registry. */
+/** Applies kind-specific create logic. Source: kubernetes/pkg/registry. */
 function ofKind(object: JsonObject, { group, resource }: ServedResource): JsonObject {
   if (group === 'batch' && resource === 'jobs') return withOwnSelector(object)
   if (group === '' && resource === 'namespaces')
@@ -61,7 +59,7 @@ function ofKind(object: JsonObject, { group, resource }: ServedResource): JsonOb
   return object
 }
 
-/** The end of a name that the server makes up. Source: apimachinery, util/rand. */
+/** Suffix for `generateName`. Source: apimachinery/pkg/util/rand. */
 function randomSuffix(): string {
   const letters = 'bcdfghjklmnpqrstvwxz2456789'
   return Array.from({ length: 5 }, () => letters.charAt(randomInt(letters.length))).join('')
@@ -69,7 +67,6 @@ function randomSuffix(): string {
 
 const keyOf = ({ group, resource }: ServedResource): string => `${group}/${resource}`
 
-/** The status that a new object has before any controller has seen it. */
 function withStatus(object: JsonObject, { kind }: Storing): JsonObject {
   if (kind.group === '' && kind.kind === 'Pod')
     return { ...object, status: { phase: 'Pending', qosClass: qualityOfService(object) } }
@@ -77,11 +74,11 @@ function withStatus(object: JsonObject, { kind }: Storing): JsonObject {
   return withDefaults(kind, object).object
 }
 
-/** An object that replaces another one, with what stays of that. */
+/** Carries the server-managed fields over from the old object. */
 export function storedAgain(object: JsonObject, old: JsonObject, storing: Storing): JsonObject {
   const { resource, subresource, kind } = storing
   const hasStatus = resource.subresources.includes('status')
-  // A generation counts what differs from the object as the server has it, with its defaults.
+  // Default the old object first, so that defaults alone do not increment the generation.
   const before = resource.isCustom ? old : withDefaults(kind, old).object
   const prepared =
     resource.isCustom || (subresource !== '' && subresource !== 'status')
@@ -94,7 +91,7 @@ export function storedAgain(object: JsonObject, old: JsonObject, storing: Storin
   if (!resource.isCustom && !counted.has(keyOf(resource))) delete metadata.generation
   if (was.managedFields !== undefined && metadata.managedFields === undefined)
     metadata.managedFields = was.managedFields
-  // What is empty is not there, as Go writes it.
+  // Drop empty fields, like Go's `omitempty`.
   for (const name of ['annotations', 'labels', 'finalizers', 'ownerReferences'])
     if (isEmpty(metadata[name])) delete metadata[name]
   return { ...prepared, metadata }
@@ -103,7 +100,7 @@ export function storedAgain(object: JsonObject, old: JsonObject, storing: Storin
 const isEmpty = (value: Json | undefined): boolean =>
   typeof value === 'object' && value !== null && Object.keys(value).length === 0
 
-/** Of some subresources one part alone is written. */
+/** Limits an update to the fields that the subresource can change. */
 export function partWritten(subresource: string, left: JsonObject, old: JsonObject): JsonObject {
   const spec = fieldsOf(old.spec) as JsonObject
   const sent = fieldsOf(left.spec) as JsonObject

@@ -5,10 +5,11 @@ import { text } from '../../tables/index.ts'
 import { badRequest } from '../status.ts'
 
 /**
- * A strategic merge patch, as far as the published schemas say how: objects are merged, lists whose schema
- * has the strategy `merge` by their key or as a set, all other lists are replaced. Directives: `$patch`,
- * `$deleteFromPrimitiveList`, `$setElementOrder`, `$retainKeys`. Source: apimachinery, strategicpatch/patch.go.
- * @throws StatusError 400 for a directive that makes no sense
+ * Applies a strategic merge patch using the OpenAPI schema. Objects are merged. Lists with the `merge`
+ * strategy are merged by key or as sets, and other lists are replaced. Supports `$patch`,
+ * `$deleteFromPrimitiveList`, `$setElementOrder` and `$retainKeys`. Source: apimachinery,
+ * strategicpatch/patch.go.
+ * @throws StatusError 400 for an invalid directive
  */
 export function strategicMerge(object: JsonObject, patch: JsonObject, type: SchemaSet): JsonObject {
   return new Merge(type).object(object, patch, ownValue(type.schemas, type.root))
@@ -93,7 +94,7 @@ class Merge {
     return property === true || property === undefined ? undefined : property
   }
 
-  /** What a schema refers to, directly or as the one part of `allOf`. */
+  /** Resolves a `$ref`, which may be wrapped in a single-item `allOf`. */
   #resolved(schema: unknown): unknown {
     const [only] = (at(schema, 'allOf') as readonly unknown[] | undefined) ?? []
     const reference = text(at(schema, '$ref')) || text(at(only, '$ref'))
@@ -112,7 +113,7 @@ function unknownDirective(directive: unknown): Error {
   return badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
 }
 
-/** Of the fields that the patch does not name, `$retainKeys` keeps none. */
+/** Drops the fields that `$retainKeys` does not list. */
 function retained(before: JsonObject, patch: JsonObject): JsonObject {
   const keep = ownValue(patch, '$retainKeys')
   if (!Array.isArray(keep)) return before
@@ -123,7 +124,7 @@ function withoutDirectives(patch: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(patch).filter(([name]) => !name.startsWith('$')))
 }
 
-/** Elements in the order that is given; those that it does not name stay before what they stood before. */
+/** Sorts elements into the given order. An unlisted element stays before its next listed neighbor. */
 function ordered(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
   const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, key) : element)
   const rankOf = (element: Json): number => order.findIndex(each => sameJson(keyOf(each), keyOf(element)))

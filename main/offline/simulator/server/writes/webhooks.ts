@@ -4,16 +4,16 @@ import { at, listOf } from '#shared/kube/index.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { integer, text } from '../../tables/index.ts'
 
-/** What the program behind a webhook would answer. */
+/** Produces a simulated webhook's response. */
 export type WebhookScript = (call: WebhookCall) => WebhookAnswer
 
 const plural = { mutating: 'mutatingwebhookconfigurations', validating: 'validatingwebhookconfigurations' }
 
 /**
- * Answers for webhooks that nobody runs. A call fails as it would fail on a real server where the objects
- * say so: no service, no port, no endpoint that is ready, an expired CA bundle. All others let the request
- * pass, but those that have a script.
- * @param scripts by name of the webhook @param now milliseconds since the epoch
+ * Simulates webhook calls. A call fails if the Service or port is missing, no endpoint is ready, or the CA
+ * bundle has expired. Otherwise the webhook's script responds, or the request is allowed.
+ * @param scripts keyed by webhook name
+ * @param now milliseconds since the epoch
  */
 export function simulatedWebhooks(
   store: SnapshotStore,
@@ -29,7 +29,7 @@ export function simulatedWebhooks(
   }
 }
 
-/** Why a call fails, in the words of the server; null where nothing says that it would. */
+/** Returns the API server's error message if the call would fail, otherwise null. */
 function faultOf(store: SnapshotStore, hook: unknown, now: number): string | null {
   const client = at(hook, 'clientConfig')
   const service = at(client, 'service')
@@ -66,12 +66,12 @@ function bundleFault(bundle: string, now: number): string | null {
   return `tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time ${seconds(now)} is after ${seconds(until)}`
 }
 
-/** When the first certificate of a bundle expires; null where it cannot be read. */
+/** Returns when the bundle's first certificate expires, or null if it cannot be parsed. */
 function expiry(bundle: string): number | null {
   try {
     return Date.parse(new X509Certificate(Buffer.from(bundle, 'base64')).validTo)
   } catch {
-    // A bundle that is none has other faults, which the findings tell.
+    // Invalid bundles are reported separately, as findings.
     return null
   }
 }

@@ -20,18 +20,18 @@ import { atVersion } from '../list.ts'
 interface Offered {
   readonly tag: string
   readonly served: Served
-  /** By group and kind, the preferred version first. */
+  /** Keyed by group and kind, with the preferred version first. */
   readonly byKind: ReadonlyMap<string, readonly ServedResource[]>
 }
 
 interface Document {
   readonly tag: string
   readonly schemas: Readonly<Record<string, unknown>>
-  /** Name of the entry of each kind. */
+  /** Schema name by group/version/kind. */
   readonly roots: ReadonlyMap<string, string>
 }
 
-/** What the store and its catalog say, as a trace asks for it: all of it is known at once. */
+/** Exposes the store and catalog as the cluster state for admission traces. Lookups are synchronous. */
 export class StoreFacts {
   readonly #store: SnapshotStore
   readonly #catalog: Catalog
@@ -39,14 +39,17 @@ export class StoreFacts {
   readonly #documents = new Map<string, Document | null>()
   #offered: Offered | null = null
 
-  /** @param minor of the server's release */
+  /** @param minor Kubernetes minor version */
   constructor(store: SnapshotStore, catalog: Catalog, minor: number) {
     this.#store = store
     this.#catalog = catalog
     this.#minor = minor
   }
 
-  /** The cluster at a moment. Roles and bindings alone say who may do what. @param now milliseconds since the epoch */
+  /**
+   * Returns the current cluster state, with RBAC as the only authorizer.
+   * @param now milliseconds since the epoch
+   */
   world(now: number, webhookAnswer: World['webhookAnswer']): World {
     const world: World = {
       minor: this.#minor,
@@ -62,7 +65,7 @@ export class StoreFacts {
   }
 
   schema({ group, version, kind }: GroupVersionKind): SchemaKnown {
-    // Kinds of subresources (a Scale, an Eviction) stand with the resources that have them.
+    // Subresource kinds, such as Scale and Eviction, are in their parent resource's document.
     for (const path of [group === '' ? `api/${version}` : `apis/${group}/${version}`, 'api/v1']) {
       const document = this.#document(path)
       const root = document?.roots.get(`${group}/${version}/${kind}`)

@@ -15,21 +15,21 @@ import type { ResourceRoute } from '../route.ts'
 import { badRequest, notAllowed, nothingRuns, unknownResource } from '../status.ts'
 import { isDryRun } from './options.ts'
 
-/** A write as it arrived, before its body is looked into. */
+/** An incoming write request, with its body not yet parsed. */
 export interface Write {
   readonly method: string
   readonly resource: ServedResource
   readonly route: ResourceRoute
   readonly user: Subject
   readonly body: string
-  /** Without parameters. */
+  /** Content-Type without parameters. */
   readonly mediaType: string
   readonly options: JsonObject
-  /** Who is to own what is written. */
+  /** The field manager. */
   readonly manager: string
-  /** Of an apply: takes what others own. */
+  /** For server-side apply: takes ownership of conflicting fields. */
   readonly force: boolean
-  /** Of a deletion of many: which ones; null for all. */
+  /** For deletecollection: selects the objects to delete. Null selects all. */
   readonly matches: Matches | null
 }
 
@@ -37,7 +37,7 @@ export type WriteVerb = 'create' | 'update' | 'patch' | 'delete' | 'deletecollec
 
 const notHere = 'the server does not allow this method on the requested resource'
 
-/** The verb of a write. @throws StatusError 404, 405 */
+/** @throws StatusError 404 or 405 if the resource does not support the request */
 export function verbOf(method: string, resource: ServedResource, route: ResourceRoute): WriteVerb {
   const { name, namespace, subresource } = route
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
@@ -65,7 +65,10 @@ function byMethod(method: string, name: string): WriteVerb | null {
 
 const connections = new Set(['exec', 'attach', 'portforward', 'proxy'])
 
-/** The kind that a write sends. @throws StatusError 400, 404, 405 */
+/**
+ * Returns the kind expected in the request body.
+ * @throws StatusError 400, 404, 405
+ */
 export function sentKind(
   catalog: Catalog,
   { resource, route, options }: Write,
@@ -90,7 +93,7 @@ export function sentKind(
   return responseKind.version === '' ? { group, version, kind: responseKind.kind } : responseKind
 }
 
-/** The request as admission has it, without the object. */
+/** Builds the admission request, without the objects. */
 export function frameOf(write: Write, verb: WriteVerb, kind: GroupVersionKind): TraceRequest {
   const { resource, route, user, options } = write
   const { group, version } = resource
@@ -113,7 +116,10 @@ export function frameOf(write: Write, verb: WriteVerb, kind: GroupVersionKind): 
   }
 }
 
-/** The object of a body, in the namespace of its URL. @throws StatusError 400 */
+/**
+ * Validates the body's apiVersion and kind, and sets its namespace from the URL.
+ * @throws StatusError 400
+ */
 export function sentObject(body: unknown, kind: GroupVersionKind, { route, resource }: Write): JsonObject {
   if (!isMapping(body))
     throw badRequest(
@@ -133,7 +139,10 @@ export function sentObject(body: unknown, kind: GroupVersionKind, { route, resou
   return placed({ ...body, apiVersion: expected, kind: kind.kind } as JsonObject, route, resource)
 }
 
-/** The object in the namespace of its URL, under whose name it has to be. @throws StatusError 400 */
+/**
+ * Sets the object's namespace from the URL.
+ * @throws StatusError 400 if its name or namespace conflicts with the URL
+ */
 export function placed(object: JsonObject, route: ResourceRoute, resource: ServedResource): JsonObject {
   const metadata = fieldsOf(object.metadata) as JsonObject
   const name = text(metadata.name)

@@ -39,43 +39,38 @@ export interface WritesSetup {
   readonly store: SnapshotStore
   readonly catalog: Catalog
   readonly clock: Clock
-  /** Minor of the release that the server is of. */
+  /** Kubernetes minor version. */
   readonly minor: number
-  /** What webhooks answer that have more to say than yes, by name. */
+  /** Scripted responses by webhook name. Other webhooks allow the request. */
   readonly webhooks: ReadonlyMap<string, WebhookScript>
-  /** Told of what clients wrote, and of no dry run. */
+  /** Called for each stored write, but not for dry runs. */
   readonly written?: WriteListener
 }
 
-/** What became of a write that is allowed. */
 export interface WriteAnswer {
   readonly code: number
   readonly body: object
-  /** True where `body` is an object of the resource, which has other forms too. */
+  /** Whether `body` is an object of the resource, and so can be converted to other response formats. */
   readonly isObject: boolean
   readonly warnings: readonly string[]
 }
 
-/** Milliseconds that one request may take in all: what the real server gives it. */
+/** Matches the API server's timeout for writes. */
 const limit = 34_000
 
-/** A write with all that is known once its verb is. */
 interface Known {
   readonly write: Write
   readonly verb: WriteVerb
   readonly kind: GroupVersionKind
   readonly frame: TraceRequest
   readonly world: World
-  /** When it has to be done, by the clock's `elapsed`. */
+  /** Compared with `clock.elapsed()`. */
   readonly deadline: number
   /** Milliseconds since the epoch. */
   readonly now: number
 }
 
-/**
- * Writes: each goes the way through admission that the real server would lead it, with webhooks that are
- * simulated. Of a dry run nothing is stored.
- */
+/** Runs writes through the admission chain with simulated webhooks. Dry runs are not stored. */
 export class Writes {
   readonly #setup: WritesSetup
   readonly #facts: StoreFacts
@@ -88,14 +83,13 @@ export class Writes {
     this.#commit = new Commit(setup.store, setup.written ?? (() => undefined))
   }
 
-  /** The cluster as it is now. */
   world(): World {
     const { store, clock, webhooks } = this.#setup
     const now = clock.now()
     return this.#facts.world(now, simulatedWebhooks(store, webhooks, now))
   }
 
-  /** @throws StatusError for every answer that is none of success */
+  /** @throws StatusError if the write fails */
   async answer(write: Write): Promise<WriteAnswer> {
     const { catalog, clock } = this.#setup
     const verb = verbOf(write.method, write.resource, write.route)
@@ -172,7 +166,7 @@ export class Writes {
     )
   }
 
-  /** What is created at an object: an action. @returns its answer */
+  /** Handles a POST to a subresource and returns the response body. */
   #act(known: Known, stored: KubeObject, made: JsonObject): object {
     const { subresource } = known.write.route
     if (subresource === 'eviction') return this.#evict(known, stored, made)
@@ -266,7 +260,7 @@ export class Writes {
     return write.resource.isCustom ? object : withDefaults(kind, object).object
   }
 
-  /** The object with those who own its fields once it is written. Defaults count as said by the writer. */
+  /** Updates managedFields. The writer also owns the defaulted fields. */
   #owned(known: Known, live: JsonObject | null, sent: JsonObject): JsonObject {
     const { resource, route } = known.write
     const { subresource } = route
@@ -281,7 +275,7 @@ export class Writes {
     return { ...sent, metadata: { ...fieldsOf(sent.metadata), managedFields } as unknown as JsonObject }
   }
 
-  /** The object as the path of the write shows it. */
+  /** Returns the object's Scale for the scale subresource, otherwise the object itself. */
   #shown({ write }: Known, stored: KubeObject): JsonObject {
     return (write.route.subresource === 'scale' ? scaleOf(stored) : stored) as unknown as JsonObject
   }
@@ -323,7 +317,7 @@ export class Writes {
     return this.#commit.update(resource.stored ?? resource, whole, again as unknown as KubeObject)
   }
 
-  /** The wish of a Scale, written into the object that it is the scale of. */
+  /** Writes a Scale's replica count to its parent object. */
   #scale(known: Known, stored: KubeObject, scale: JsonObject): KubeObject {
     const { resource } = known.write
     const { group, version, kind: name } = resource
@@ -351,7 +345,7 @@ export class Writes {
     return { code: 200, body, isObject, warnings: trace.warnings }
   }
 
-  /** @returns the object as it is from now on, or was at last */
+  /** @returns the updated object, or its final state if it was removed */
   #end(
     resource: ServedResource | StoredResource,
     stored: KubeObject,
@@ -363,7 +357,7 @@ export class Writes {
     return object
   }
 
-  /** One after the other, as many requests may wait for their turn. */
+  /** Yields to the event loop after each object so that other requests are not blocked. */
   async #deleteMany(known: Known): Promise<WriteAnswer> {
     const { write, frame } = known
     const { resource, route, matches } = write
@@ -374,7 +368,7 @@ export class Writes {
     for (const { metadata } of store.collection(place).list(route.namespace)) {
       const namespace = metadata.namespace ?? ''
       const stored = store.get(place, namespace, metadata.name)
-      // What went while others were deleted needs no deletion, as with the real server.
+      // Skip objects that were deleted concurrently, like the API server.
       if (stored === null || (matches !== null && !matches(stored))) continue
       const object = atVersion(stored, resource)
       const oldObject = object as unknown as JsonObject
@@ -382,7 +376,7 @@ export class Writes {
       for (const warning of trace.warnings) warnings.add(warning)
       if (!isDryRun(write.options))
         this.#end(resource, stored, deletionOf(oldObject, resource, write.options, known.now))
-      // As in any list, built-in kinds leave out what the list already says.
+      // List items of built-in kinds omit apiVersion and kind.
       items.push(listed({ kind: 'object' }, resource, object, known.now))
       await new Promise(setImmediate)
     }
@@ -396,7 +390,7 @@ export class Writes {
     return { code: 200, body, isObject: false, warnings: [...warnings] }
   }
 
-  /** The trace of a request that is allowed. @throws StatusError */
+  /** @throws StatusError if admission denies the request */
   #traced(known: Known, request: TraceRequest): Trace {
     const trace = this.#trace(known, request)
     this.#refuse(trace, request)
@@ -434,7 +428,7 @@ function success(trace: Trace, code: number, body: object): WriteAnswer {
 
 const nameOf = (object: JsonObject): string => text(fieldsOf(object.metadata).name)
 
-/** Whether a request is refused before the storage is asked, which finds conflicts before validation does. */
+/** Conflicts are detected after mutation but before validation, so only these denials take precedence. */
 function endsBeforeStorage({ status, steps }: Trace): boolean {
   const by = steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
   return status !== null && by !== undefined && ['mutatingPolicy', 'mutatingWebhook'].includes(by.phase)
@@ -445,9 +439,9 @@ const named = (object: JsonObject, name: string): JsonObject => ({
   metadata: { ...fieldsOf(object.metadata), name } as JsonObject,
 })
 
-/** Of an eviction and a binding no object is kept: what is answered is that it went well. */
+/** Evictions and bindings are not stored, so the response is a success Status. */
 const created = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
-/** The storage finds it, and the real server has no better code for that. */
+/** The real API server also returns 500, because the error comes from the storage layer. */
 const versionOnCreate = (): StatusError =>
   new StatusError(500, '', 'resourceVersion should not be set on objects to be created')
