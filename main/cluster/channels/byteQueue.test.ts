@@ -5,7 +5,7 @@ const bytes = (length: number, value = 0): Uint8Array => new Uint8Array(length).
 const settled = async (work: Promise<unknown>): Promise<boolean> =>
   Promise.race([work.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
 
-it('what is pushed is read in order, also after the end', async () => {
+it('yields buffered chunks in order after end', async () => {
   const queue = new ByteQueue()
   for (let value = 0; value < 5; value++) void queue.push(bytes(1, value))
   queue.end()
@@ -14,7 +14,7 @@ it('what is pushed is read in order, also after the end', async () => {
   expect(got).toEqual([0, 1, 2, 3, 4])
 })
 
-it('the writer waits while much is unread, and goes on when it was read', async () => {
+it('blocks the writer until the reader catches up', async () => {
   const queue = new ByteQueue()
   expect(await settled(queue.push(bytes(200_000)))).toBe(true)
   const pushed = queue.push(bytes(200_000))
@@ -23,7 +23,7 @@ it('the writer waits while much is unread, and goes on when it was read', async 
   expect(await settled(pushed)).toBe(true)
 })
 
-it('of what nobody has begun to read the last 64 KB are kept, to the byte, and nobody waits', async () => {
+it('keeps only the last 64 KB without blocking until a reader attaches', async () => {
   const queue = new ByteQueue(true)
   for (let value = 0; value < 100; value++) expect(await settled(queue.push(bytes(10_000, value)))).toBe(true)
   queue.end()
@@ -34,7 +34,7 @@ it('of what nobody has begun to read the last 64 KB are kept, to the byte, and n
   expect([all[0], all.at(-1)]).toEqual([93, 99])
 })
 
-it('once read, it holds its writer up like any other', async () => {
+it('applies backpressure once a reader attaches', async () => {
   const queue = new ByteQueue(true)
   const reading = queue[Symbol.asyncIterator]().next()
   void queue.push(bytes(1))
@@ -42,7 +42,7 @@ it('once read, it holds its writer up like any other', async () => {
   expect(await settled(queue.push(bytes(300_000)))).toBe(false)
 })
 
-it('discarding ends the wait of both sides', async () => {
+it('unblocks the reader and the writer on discard', async () => {
   const queue = new ByteQueue()
   const pushed = queue.push(bytes(300_000))
   queue.discard()

@@ -58,7 +58,7 @@ function serve(
 
 const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
-    () => Promise.reject(new Error('it succeeded')),
+    () => Promise.reject(new Error('expected the promise to reject')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
@@ -68,7 +68,7 @@ async function all(stream: AsyncIterable<Uint8Array>): Promise<string> {
   return Buffer.concat(chunks).toString()
 }
 
-it('output, errors and the exit code come apart; input, sizes and the end of input go', async () => {
+it('multiplexes stdio, resizes and the exit code over channels', async () => {
   serve((say, socket) => {
     say(1, 'out')
     say(2, 'err')
@@ -94,7 +94,7 @@ it('output, errors and the exit code come apart; input, sizes and the end of inp
   expect((await failure(process.write(Buffer.from('c')))).reason).toBe('NoInput')
 })
 
-it('what is asked for stands in the address', async () => {
+it('encodes the options in the URL', async () => {
   serve(() => undefined)
   const shell = await exec(session, { ...request, command: ['sh', '-c', 'a b'], isTty: true })
   const process = await attach(session, { ...request, hasInput: false })
@@ -108,7 +108,7 @@ it('what is asked for stands in the address', async () => {
   process.close()
 })
 
-it('with v4 all works but the end of input, which says so', async () => {
+it('supports v4, except for closing stdin', async () => {
   server.answer = seen => {
     seen.headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
     return false
@@ -123,7 +123,7 @@ it('with v4 all works but the end of input, which says so', async () => {
   process.close()
 })
 
-it('a connection that ends without a word on the process leaves its end unknown', async () => {
+it('reports an unknown outcome if the connection closes without a status', async () => {
   serve((say, socket) => {
     say(1, 'some')
     socket.terminate()
@@ -137,7 +137,7 @@ it('a connection that ends without a word on the process leaves its end unknown'
   expect(await failure(closed.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
 })
 
-it('what never begins to run is told by the exit', async () => {
+it('rejects exit if the command cannot start', async () => {
   const message = 'error executing command: exec: "cat": executable file not found in $PATH'
   serve((say, socket) => {
     say(3, JSON.stringify({ status: 'Failure', reason: 'InternalError', message }))
@@ -147,7 +147,7 @@ it('what never begins to run is told by the exit', async () => {
   expect(await failure(process.exit)).toMatchObject({ kind: 'gone', reason: 'CommandNotFound' })
 })
 
-it('what the server refuses at once is told in words', async () => {
+it('translates an HTTP error into a clear message', async () => {
   server.answer = (seen, response) =>
     seen.url.includes('/exec') &&
     json(response, 400, {
@@ -162,7 +162,7 @@ it('what the server refuses at once is told in words', async () => {
   })
 })
 
-it('errors that nobody reads keep no output back', async () => {
+it('does not block stdout when stderr is unread', async () => {
   serve((say, socket) => {
     for (let part = 0; part < 100; part++) {
       say(2, Buffer.alloc(30_000))
@@ -176,7 +176,7 @@ it('errors that nobody reads keep no output back', async () => {
   expect((await all(process.errors)).length).toBe(64 * 1024)
 })
 
-it('the signal ends a process that runs, and nothing of it is left', async () => {
+it('closes the connection when the signal aborts', async () => {
   const before = server.openSockets
   serve(say => say(1, 'a'))
   const leaving = new AbortController()

@@ -9,7 +9,7 @@ const bodyOf = (text: string) => {
   return outcome instanceof AppError ? outcome.body : outcome
 }
 
-it('an end with success or an exit code is told as such', () => {
+it('parses success and non-zero exit codes', () => {
   expect(bodyOf(status({ status: 'Success' }))).toEqual({ code: 0 })
   const causes = [{ reason: 'ExitCode', message: '137' }]
   const failed = {
@@ -56,7 +56,7 @@ it.each([
   expect(bodyOf(status({ status: 'Failure', message }))).toMatchObject({ reason, message: words })
 })
 
-it('what is not known is told in the server’s own words', () => {
+it("keeps the server's message for unrecognized errors", () => {
   expect(bodyOf(status({ status: 'Failure', message: 'the node is on fire', reason: 'Fire' }))).toEqual({
     kind: 'serverFault',
     context: 'c',
@@ -67,7 +67,7 @@ it('what is not known is told in the server’s own words', () => {
 })
 
 it.each(['', 'no json', '[]', '"x"', 'null'])(
-  'a last word that cannot be read leaves the end unknown: %s',
+  'reports an unknown outcome for the invalid status %s',
   text => {
     expect(bodyOf(text)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
   },

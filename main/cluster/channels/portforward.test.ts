@@ -49,7 +49,7 @@ async function read(stream: Duplex): Promise<string> {
   return Buffer.concat(chunks).toString()
 }
 
-it('one connection is asked for one port, and what follows the port’s number is what the pod sent', async () => {
+it('requests the port and strips the port header from the data', async () => {
   const { open, asked } = scripted([port(0), port(1), text(0, 'hello '), text(0, 'world')])
   expect(await read(await open())).toBe('hello world')
   expect(asked).toMatchObject([
@@ -61,19 +61,19 @@ it('one connection is asked for one port, and what follows the port’s number i
   ])
 })
 
-it('the number may come in parts, and with the first bytes', async () => {
+it('handles a port header split across messages', async () => {
   const { open } = scripted([[0, 0x90], [0, 0x1f, 0x68], text(0, 'i')])
   expect(await read(await open())).toBe('hi')
 })
 
 it.each([
   [
-    'nothing listens',
+    'the connection is refused',
     'dial tcp4 127.0.0.1:8080: connect: connection refused',
     /no process is listening on port 8080/,
   ],
-  ['the node gives up', 'lost the container', /The kubelet closed the connection/],
-])('where %s the stream fails with what the node said', async (_rule, said, message) => {
+  ['the kubelet closes the connection', 'lost the container', /The kubelet closed the connection/],
+])("fails with the kubelet's error when %s", async (_rule, said, message) => {
   const { open } = scripted([port(0), port(1), text(0, 'x'), text(1, said)])
   const failure = await read(await open()).catch((error: AppError) => error.body)
   expect(failure).toMatchObject({
@@ -83,18 +83,18 @@ it.each([
   })
 })
 
-it('a connection that is lost is no orderly end', async () => {
+it('fails if the connection is lost', async () => {
   const error = { kind: 'unreachable', message: 'lost' } as const
   const { open } = scripted([port(0), text(0, 'half')], { code: 1006, reason: '', error })
   await expect(read(await open())).rejects.toMatchObject({ body: error })
 })
 
-it('an answer for another port is refused', async () => {
+it('rejects a response for a different port', async () => {
   const { open } = scripted([[0, 1, 0], text(0, 'x')])
   await expect(read(await open())).rejects.toBeInstanceOf(AppError)
 })
 
-it('bytes go out on channel 0, in messages that a server takes, and no empty one', async () => {
+it('splits writes into 64 KB messages on channel 0 and skips empty writes', async () => {
   const { open, sent } = scripted([port(0)])
   const stream = await open()
   const bytes = Buffer.alloc(150_000, 'x')
@@ -109,7 +109,7 @@ it('bytes go out on channel 0, in messages that a server takes, and no empty one
   ])
 })
 
-it('while nobody reads no further message is taken, and closing closes the connection', async () => {
+it('applies backpressure and closes the socket on destroy', async () => {
   const many = Array.from({ length: 100 }, () => text(0, 'x'.repeat(65_536)))
   const { open, state } = scripted([port(0), ...many])
   const stream = await open()

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { ChangeLog } from './changeLog.ts'
 import { ObjectStore } from './objectStore.ts'
 
-it('names each object that changed since a version once, and all of them when too much did', () => {
+it('returns the keys changed since a version, or null after too many changes', () => {
   const log = new ChangeLog()
   log.note('a')
   const { version } = log
@@ -19,7 +19,7 @@ it('names each object that changed since a version once, and all of them when to
   expect(log.since(log.version)?.size).toBe(0)
 })
 
-it('a store tells what was put, removed, and gone with a new list', () => {
+it('ObjectStore records puts, removals and objects missing from a relist', () => {
   const store = new ObjectStore()
   const put = (name: string): void =>
     store.put({

@@ -50,7 +50,7 @@ describe('rows', () => {
     ['before all others', { labels: {}, managedFields: managed, ...metadata }],
     ['in the middle', { generation: 1, managedFields: managed, ...metadata, labels: {} }],
     ['before another array', { labels: {}, ...split, ownerReferences: [{ uid: 'o' }] }],
-    ['twice, once as a text', { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: managed }],
+    ['also inside a string', { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: managed }],
     ['absent', metadata],
     ['empty', { ...metadata, managedFields: [] }],
   ])('are the same with managedFields %s', (_place, shape) => {
@@ -59,7 +59,7 @@ describe('rows', () => {
     ])
   })
 
-  test('of an object that is being deleted say so', () => {
+  test('are flagged when the object is being deleted', () => {
     const [event] = decode({
       type: 'MODIFIED',
       object: table({ ...metadata, deletionTimestamp: '2026-01-02T00:00:00Z' }),
@@ -67,7 +67,7 @@ describe('rows', () => {
     expect(event).toMatchObject({ item: { deleting: true } })
   })
 
-  test('come with their columns once per connection', () => {
+  test('are preceded by their column definitions', () => {
     const object = {
       ...table(metadata),
       columnDefinitions: [{ name: 'Name', type: 'string', priority: 0 }, 'odd'],
@@ -78,7 +78,7 @@ describe('rows', () => {
     })
   })
 
-  test('are printed where the server knows no Table', () => {
+  test('are generated if the server does not return a Table', () => {
     const events = decode({ type: 'ADDED', object: { kind: 'Deployment', apiVersion: 'apps/v1', metadata } })
     expect(events).toMatchObject([
       { type: 'columns', columns: [{ name: 'Name' }, { name: 'Age' }] },
@@ -87,7 +87,7 @@ describe('rows', () => {
   })
 })
 
-test('metadata objects take the kind that was asked for, whole objects keep their own', () => {
+test('gives metadata objects the requested kind and leaves full objects unchanged', () => {
   const metadata = { name: 'web', managedFields: managed }
   const partial = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata }
   expect(decode({ type: 'ADDED', object: partial }, 'metadata')).toMatchObject([
@@ -100,7 +100,7 @@ test('metadata objects take the kind that was asked for, whole objects keep thei
   expect(decode({ type: 'ADDED', object: whole }, 'objects')).toMatchObject([{ item: { object: whole } }])
 })
 
-test('of an empty list the bookmark is the first event, and brings the columns', () => {
+test('reads the columns from the bookmark of an empty list', () => {
   const object = {
     ...table({ resourceVersion: '9', annotations: { 'k8s.io/initial-events-end': 'true' } }),
     columnDefinitions: [{ name: 'Name', type: 'string', description: 'its name', priority: 0 }],
@@ -119,13 +119,13 @@ test.each([
     true,
   ],
   ['a Table row without the annotation', table({ resourceVersion: '9' }), '9', false],
-  ['Live object', { kind: 'Deployment', metadata: { resourceVersion: '9' } }, '9', false],
-  ['nothing', {}, '', false],
-])('a bookmark carries its version in %s', (_place, object, version, endsInitialEvents) => {
+  ['a plain object', { kind: 'Deployment', metadata: { resourceVersion: '9' } }, '9', false],
+  ['an empty object', {}, '', false],
+])('reads the bookmark version from %s', (_place, object, version, endsInitialEvents) => {
   expect(decode({ type: 'BOOKMARK', object })).toEqual([{ type: 'bookmark', version, endsInitialEvents }])
 })
 
-test('an error is a bare Status', () => {
+test('decodes the Status of an ERROR event', () => {
   const object = { kind: 'Status', code: 410, reason: 'Expired', message: 'too old' }
   expect(decode({ type: 'ERROR', object })).toEqual([
     { type: 'error', error: { kind: 'gone', status: 410, reason: 'Expired', message: 'too old' } },
@@ -144,11 +144,11 @@ test.each([
   '{"type":"ADDED","object":{"kind":"Table","rows":[{"cells":[],"object":{"metadata":{"name":3}}}]}}',
   '{"type":7,"object":{}}',
   '{"type":"GONE","object":{}}',
-])('%s is malformed, not a crash', line => {
+])('reports %s as malformed', line => {
   expect(decode(line).at(-1)).toMatchObject({ type: 'malformed' })
 })
 
-test.each([null, 1, [], {}, { kind: 'Status' }, { items: 7 }])('%j is no list', answer => {
+test.each([null, 1, [], {}, { kind: 'Status' }, { items: 7 }])('rejects %j as a list', answer => {
   expect(new Decoder('table', target, '').page(answer)).toBeNull()
 })
 
@@ -161,11 +161,11 @@ test('a list whose items are null is empty', () => {
   expect(page).toMatchObject({ items: [], version: '3', continue: '', remaining: null })
 })
 
-describe('lines', () => {
+describe('LineSplitter', () => {
   const text = '{"a":"ä€😀"}\n\n{"b":1}\nrest'
   const bytes = Buffer.from(text)
 
-  test('come out whole wherever the chunks are cut', () => {
+  test('yields the same lines at any chunk size', () => {
     for (let size = 1; size <= bytes.length; size++) {
       const splitter = new LineSplitter()
       const lines: string[] = []
@@ -177,7 +177,7 @@ describe('lines', () => {
     }
   })
 
-  test('over the limit end the stream', () => {
+  test('throws if a line exceeds the limit', () => {
     const splitter = new LineSplitter(100)
     expect([...splitter.push(Buffer.alloc(60, 'a'))]).toEqual([])
     expect(() => [...splitter.push(Buffer.alloc(60, 'a'))]).toThrow(LineTooLong)

@@ -91,7 +91,7 @@ test.each([1, 7, 50, 200])(
   },
 )
 
-test('many queued rechecks do not hold up a poll', async () => {
+test('many queued rechecks do not delay a poll', async () => {
   const { clock, session } = scene(0)
   const budget = budgetOf(session, clock)
   const order: string[] = []
@@ -110,7 +110,7 @@ test('checks one silent watch among 50 busy ones within two minutes', async () =
   expect(streams.map(({ checks }) => checks.length)).toEqual([...Array(50).fill(0), 1])
 })
 
-test('streams that speak are left alone', async () => {
+test('does not check active streams', async () => {
   const { clock, streams } = scene(1)
   for (let second = 0; second < 60; second++) {
     await clock.advance(1000 - 1)
@@ -128,7 +128,7 @@ test('a silent server makes every watch stale and reconnects the session', async
   expect(session.suspicions).toBe(1)
 })
 
-test('dates the session and every quiet watch from the last response of the server', async () => {
+test('marks the session and quiet watches stale as of the last server response', async () => {
   const { clock, session, streams } = scene(2)
   const suspect = vi.spyOn(session, 'suspect')
   const phases = new Phases(clock)
@@ -144,7 +144,7 @@ test('dates the session and every quiet watch from the last response of the serv
   expect(phases.observable.get()).toMatchObject({ phase: 'stale', since: lostAt })
 })
 
-test.each([-3_600_000, -5000, 3000])('a clock set by %d ms silences nothing', async jump => {
+test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps by %d ms', async jump => {
   const { clock, session, streams } = scene(2)
   await clock.advance(30_000)
   clock.dateOffset += jump
@@ -157,14 +157,14 @@ test.each([-3_600_000, -5000, 3000])('a clock set by %d ms silences nothing', as
   expect(session.wakeups.get()).toBe(0)
 })
 
-test('a date that went on while time stood means sleep too', async () => {
+test('detects sleep when only the wall clock advances', async () => {
   const { clock, session } = scene(1)
   clock.dateOffset += 600_000
   await clock.advance(6000)
   expect(session.wakeups.get()).toBe(1)
 })
 
-test('a timer that comes much too late means sleep: the session is woken, within a second', async () => {
+test('detects sleep from a late timer and wakes the session within a second', async () => {
   const { clock, session, streams } = scene(1)
   clock.time += 600_000
   await clock.advance(0)
@@ -175,7 +175,7 @@ test('a timer that comes much too late means sleep: the session is woken, within
   expect(streams[0]!.checks).toHaveLength(1)
 })
 
-test('without streams there is no timer', async () => {
+test('stops its timer when the last stream is removed', async () => {
   const { clock, releases } = scene(2)
   releases[0]!()
   expect(clock.timers).toHaveLength(1)

@@ -68,8 +68,8 @@ const seen = () => phases.map(({ phase }) => phase).filter((phase, index, all) =
 const lists = () => server.asked.filter(({ query }) => query.get('watch') === null).length
 const streams = () => server.asked.filter(({ query }) => query.get('sendInitialEvents') === 'true').length
 
-describe('getting current', () => {
-  test('one streamed request brings the list and goes on as the watch', async () => {
+describe('initial sync', () => {
+  test('lists and watches with a single streaming request', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.put('shop/d')
@@ -79,7 +79,7 @@ describe('getting current', () => {
     expect(seen()).toEqual(['waiting', 'loading', 'live'])
   })
 
-  test('a server without streamed lists is read by pages and watched from their version', async () => {
+  test('paginates and then watches if streaming lists are unsupported', async () => {
     server.canStream = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
     const watch = open()
@@ -90,7 +90,7 @@ describe('getting current', () => {
     expect(phases).toContainEqual({ phase: 'loading', received: 500, total: 1203 })
   })
 
-  test('a server that ignores sendInitialEvents is recognised by its silence', async () => {
+  test('falls back when the server ignores sendInitialEvents', async () => {
     server.script = ({ query }, response) => {
       if (query.get('sendInitialEvents') !== 'true') return false
       response.writeHead(200).flushHeaders()
@@ -121,14 +121,14 @@ describe('getting current', () => {
     await eventually(() => expect(seen().slice(-2)).toEqual(['stale', 'live']))
   })
 
-  test('a kind without watch is listed again and again', async () => {
+  test('polls a kind that does not support watch', async () => {
     api = new PlainApi(session, [{ ...pods, verbs: ['list'] }])
     const watch = open()
     await eventually(isLive(watch))
     expect(server.asked.every(({ query }) => query.get('watch') === null)).toBe(true)
   })
 
-  test('a kind with neither list nor watch has failed, and says so', () => {
+  test('fails for a kind that supports neither list nor watch', () => {
     api = new PlainApi(session, [{ ...pods, verbs: ['create'] }])
     const watch = open()
     return eventually(() =>
@@ -139,7 +139,7 @@ describe('getting current', () => {
     )
   })
 
-  test('before the session is ready nothing is asked', async () => {
+  test('sends no requests until the session is ready', async () => {
     session.become('connecting')
     const watch = open()
     await new Promise(resolve => setTimeout(resolve, 50))
@@ -150,7 +150,7 @@ describe('getting current', () => {
     expect(server.asked).toHaveLength(1)
   })
 
-  test('equal targets share one stream, which ends with the last share', async () => {
+  test('shares one stream between equal targets until the last release', async () => {
     const first = open()
     const second = open()
     await eventually(isLive(first))
@@ -164,7 +164,7 @@ describe('getting current', () => {
 })
 
 describe('content', () => {
-  test('metadata comes without managedFields and the last applied text, and with its kind', async () => {
+  test('strips managedFields and last-applied-configuration from metadata, and sets the kind', async () => {
     const watch = open('metadata')
     await eventually(isLive(watch))
     const object = watch.objects.get('shop/a')!
@@ -173,7 +173,7 @@ describe('content', () => {
     expect(object.kind).toBe('Pod')
   })
 
-  test('items of a list carry kind and version', async () => {
+  test('sets kind and apiVersion on list items', async () => {
     server.canStream = false
     const watch = open('objects')
     await eventually(isLive(watch))
@@ -181,7 +181,7 @@ describe('content', () => {
     expect(watch.objects.get('shop/a')?.metadata.managedFields).toHaveLength(1)
   })
 
-  test('a bookmark is no object, and moves the version on', async () => {
+  test('advances the version on a bookmark without adding an object', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.version = 5000
@@ -193,8 +193,8 @@ describe('content', () => {
   })
 })
 
-describe('named outcomes', () => {
-  test('a watch that the server ends in order goes on from its version, live all the time', async () => {
+describe('recovery', () => {
+  test('stays live and resumes when the server closes the watch', async () => {
     const watch = open()
     await eventually(isLive(watch))
     await new Promise(resolve => setTimeout(resolve, 1100))
@@ -205,7 +205,7 @@ describe('named outcomes', () => {
     expect(streams()).toBe(1)
   })
 
-  test('a cut connection comes back quietly and misses nothing', async () => {
+  test('reconnects after a disconnect without missing events', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.cut()
@@ -215,7 +215,7 @@ describe('named outcomes', () => {
     expect(seen()).toEqual(['waiting', 'loading', 'live'])
   })
 
-  test('a server that is gone makes the rows stale, and they stay', async () => {
+  test('keeps stale rows while the server is unreachable', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.script = (_, response) => response.destroy() !== undefined
@@ -231,7 +231,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test.each(['410 in the stream', '410 as the answer'])('%s: listed again while the rows stay', async how => {
+  test.each(['410 in the stream', '410 response'])('relists and keeps the rows after a %s', async how => {
     const watch = open()
     await eventually(isLive(watch))
     let fewest = 3
@@ -248,7 +248,7 @@ describe('named outcomes', () => {
     expect(seen()).toEqual(['waiting', 'loading', 'live', 'relisting', 'live'])
   })
 
-  test('410 over and over is no hot loop', async () => {
+  test('backs off on repeated 410 errors', async () => {
     const watch = open()
     await eventually(isLive(watch))
     const before = server.asked.length
@@ -259,7 +259,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('410 while paging starts the list again', async () => {
+  test('restarts pagination after a 410', async () => {
     server.canStream = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
     let expired = 0
@@ -274,7 +274,7 @@ describe('named outcomes', () => {
     expect(lists()).toBe(5)
   })
 
-  test('a server that came up from an older state is asked until it tells, and listed again', async () => {
+  test('retries the version check and relists after a restore from backup', async () => {
     const watch = open()
     await eventually(isLive(watch))
     let asked = 0
@@ -289,7 +289,7 @@ describe('named outcomes', () => {
     expect(asked).toBe(3)
   })
 
-  test('401 needs a login and resumes when the session is ready again', async () => {
+  test('waits for a login after a 401', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.script = (_, response) => {
@@ -307,7 +307,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('403 says where reading is allowed', async () => {
+  test('reports readable namespaces after a 403', async () => {
     session.namespaces.set(['shop', 'till', 'bank'])
     api.allowed = ['shop', 'till']
     server.script = (_, response) => {
@@ -334,7 +334,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('who may list but not watch sees lists', async () => {
+  test('lists objects when only watch is forbidden', async () => {
     server.script = ({ query }, response) => {
       if (query.get('watch') === null) return false
       refuse(response, 403, 'Forbidden')
@@ -344,7 +344,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('404 is a kind that is gone, until discovery has it again', async () => {
+  test('reports a removed kind after a 404 until discovery has it again', async () => {
     const watch = open()
     await eventually(isLive(watch))
     server.script = (_, response) => {
@@ -362,7 +362,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('429 waits as long as it says', async () => {
+  test('honors Retry-After on a 429', async () => {
     const watch = open()
     await eventually(isLive(watch))
     const askedAt: number[] = []
@@ -381,7 +381,7 @@ describe('named outcomes', () => {
   })
 
   test.each(['{"type":"ADDED","obj\n', 'null\n', '{"type":"WHAT","object":{}}\n'])(
-    'a line like %j is listed over, with the reason',
+    'relists with a reason after the malformed line %j',
     async line => {
       const watch = open()
       await eventually(isLive(watch))
@@ -397,7 +397,7 @@ describe('named outcomes', () => {
     },
   )
 
-  test('500 on every way shows the error and tries pages in between', async () => {
+  test('reports persistent 500 errors and also tries pagination', async () => {
     server.script = (_, response) => {
       refuse(response, 500, 'InternalError')
       return true
@@ -409,7 +409,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('wake goes on at once although a retry was put off', async () => {
+  test('retries immediately on wake', async () => {
     // Timers scheduled while this is set never fire, so only a wake can resume the watch.
     let isHeld = false
     const clock: Clock = {
@@ -432,7 +432,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('a silent server is stale and comes back by itself', async () => {
+  test('becomes stale when the server is silent, then recovers', async () => {
     const watch = open()
     await eventually(isLive(watch))
     const stalledAt = Date.now()
@@ -453,7 +453,7 @@ describe('named outcomes', () => {
     await eventually(isLive(watch))
   })
 
-  test('one dead stream among sound connections is found and misses nothing', async () => {
+  test('detects a single dead stream without missing events', async () => {
     const watch = open()
     await eventually(isLive(watch))
     // The server forgets the stream; the connection stays open and silent.

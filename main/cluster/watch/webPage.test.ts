@@ -50,13 +50,13 @@ const threeSeconds = () => new Promise(resolve => setTimeout(resolve, 3000))
 
 test.each([
   ['as HTML', 'text/html; charset=utf-8', '<!DOCTYPE html>\n<html>\n<p>Log in</p>\n</html>\n'],
-  ['as HTML of one line', 'text/html', '<html><p>Log in</p></html>'],
+  ['as single-line HTML', 'text/html', '<html><p>Log in</p></html>'],
   ['as plain text', 'text/plain', 'Log in\nhere\n'],
   ['with no type', '', '<html>\n<p>Log in</p>\n</html>\n'],
-  ['with no type, of one line', '', '<html><p>Log in</p></html>'],
-  ['as JSON that is none', 'application/json', '<html><p>Log in</p></html>'],
+  ['as a single line with no type', '', '<html><p>Log in</p></html>'],
+  ['with a JSON content type', 'application/json', '<html><p>Log in</p></html>'],
 ])(
-  'a page that comes %s is named, asked for ever more slowly and logged once',
+  'reports a page served %s, backs off and limits logging',
   async (_how, type, page) => {
     server.answer = (_seen, response) =>
       Boolean(response.writeHead(200, type === '' ? {} : { 'content-type': type }).end(page))
@@ -76,7 +76,7 @@ test.each([
   10_000,
 )
 
-test('a page in place of lists and watches alone is named, with the session ready', async () => {
+test('fails only the watch if just API paths return a page', async () => {
   server.answer = ({ url }, response) =>
     url.startsWith('/api/') && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
   open()
@@ -86,7 +86,7 @@ test('a page in place of lists and watches alone is named, with the session read
   expect(server.to('/api/v1/pods').length).toBeLessThan(12)
 })
 
-test('a page that comes later takes the session out of reach, and asking stays slow', async () => {
+test('detects a portal that appears later and backs off', async () => {
   let isPortal = false
   server.answer = (_seen, response) =>
     isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
@@ -100,7 +100,7 @@ test('a page that comes later takes the session out of reach, and asking stays s
   expect(server.seen.length - before).toBeLessThan(20)
 })
 
-test('a page in answer to a request has the connection tested', async () => {
+test('rechecks the connection when a request returns a page', async () => {
   let isPortal = false
   server.answer = (_seen, response) =>
     isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
@@ -113,7 +113,7 @@ test('a page in answer to a request has the connection tested', async () => {
   })
 })
 
-test('once the page is out of the way, session and watch are back', async () => {
+test('recovers once the portal is gone', async () => {
   let isPortal = true
   server.answer = ({ url }, response) => {
     if (isPortal) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))

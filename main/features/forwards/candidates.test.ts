@@ -24,24 +24,14 @@ const service = (port: object, over: object = {}): KubeObject =>
   }) as KubeObject
 const own = { service: null, takesUnready: false }
 
-describe('new connections go to', () => {
+describe('Pod selection', () => {
   const unready = { status: { conditions: [{ type: 'Ready', status: 'False' }] } }
   it.each([
-    ['a ready pod', pod(), own, true],
-    ['no pod that is not ready', pod(unready), own, false],
-    ['one that is not, where it was asked for by name', pod(unready), { ...own, takesUnready: true }, true],
-    [
-      'no pod that is Terminating',
-      pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }),
-      own,
-      false,
-    ],
-    [
-      'no pod that has not started',
-      pod({ status: { phase: 'Pending' } }),
-      { ...own, takesUnready: true },
-      false,
-    ],
+    ['accepts a ready Pod', pod(), own, true],
+    ['skips an unready Pod', pod(unready), own, false],
+    ['accepts an unready Pod targeted by name', pod(unready), { ...own, takesUnready: true }, true],
+    ['skips a terminating Pod', pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }), own, false],
+    ['skips a pending Pod', pod({ status: { phase: 'Pending' } }), { ...own, takesUnready: true }, false],
   ])('%s', (_rule, object, rules, expected) => {
     expect(candidateOfPod(object, rules).isReady).toBe(expected)
   })
@@ -56,40 +46,40 @@ describe('new connections go to', () => {
     portOf: () => 1,
   })
   it.each([
-    ['the newest, which a rollout ends last', ['a', 1], ['b', 2], '', [], 'b'],
-    ['the same one for as long as it is ready', ['a', 1], ['b', 2], 'a', [], 'a'],
-    ['another one where that was tried in vain', ['a', 1], ['b', 2], 'b', ['b'], 'a'],
+    ['prefers the newest Pod', ['a', 1], ['b', 2], '', [], 'b'],
+    ['keeps the current Pod while it is ready', ['a', 1], ['b', 2], 'a', [], 'a'],
+    ['skips an excluded Pod', ['a', 1], ['b', 2], 'b', ['b'], 'a'],
   ] as const)('%s', (_rule, a, b, current, avoided, expected) => {
     const both = [candidate(...a), candidate(...b)]
     expect(chosen(both, current, new Set(avoided))?.uid).toBe(expected)
   })
 
-  it('nowhere while none is ready', () => expect(chosen([candidate('a', 1, false)], 'a')).toBeNull())
+  it('returns null if no Pod is ready', () => expect(chosen([candidate('a', 1, false)], 'a')).toBeNull())
 })
 
-describe('a port of a Service leads to', () => {
+describe('Service port resolution', () => {
   it.each([
-    ['the number of its target', { port: 80, targetPort: 9090 }, {}, '80', 9090],
-    ['the port that the pod gives the name', { port: 80, targetPort: 'http' }, {}, '80', 8080],
-    ['the same number without a target', { port: 80 }, {}, '80', 80],
-    ['the same, asked for by its name', { port: 80, name: 'web', targetPort: 9090 }, {}, 'web', 9090],
-    ['nothing where the pod has no such name', { port: 80, targetPort: 'grpc' }, {}, '80', null],
-    ['nothing where the pod’s is one of UDP', { port: 53, targetPort: 'dns' }, {}, '53', null],
+    ['uses a numeric targetPort', { port: 80, targetPort: 9090 }, {}, '80', 9090],
+    ['resolves a named targetPort', { port: 80, targetPort: 'http' }, {}, '80', 8080],
+    ['defaults to the Service port', { port: 80 }, {}, '80', 80],
+    ['finds a Service port by name', { port: 80, name: 'web', targetPort: 9090 }, {}, 'web', 9090],
+    ['returns null for an unknown targetPort name', { port: 80, targetPort: 'grpc' }, {}, '80', null],
+    ['returns null for a UDP port', { port: 53, targetPort: 'dns' }, {}, '53', null],
     [
-      'the same number when headless, whatever its target',
+      'ignores targetPort for a headless Service',
       { port: 80, targetPort: 9090 },
       { clusterIP: 'None' },
       '80',
       80,
     ],
-    ['nothing where it has no such port', { port: 80 }, {}, '81', null],
+    ['returns null for an unknown Service port', { port: 80 }, {}, '81', null],
   ])('%s', (_rule, port, over, asked, expected) => {
     const rules = { service: service(port, over), takesUnready: false }
     expect(candidateOfPod(pod(), rules).portOf(asked)).toBe(expected)
   })
 })
 
-it('a Service without selector leads to the pods that its slices name, and to their ports', () => {
+it('uses EndpointSlices for a Service without a selector', () => {
   const slice = {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',

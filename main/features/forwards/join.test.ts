@@ -56,7 +56,7 @@ const ended = (socket: Socket): Promise<string> => {
   })
 }
 
-it('bytes go both ways and are counted, and the client gets all that came before the pod’s end', async () => {
+it('pipes and counts bytes in both directions until the Pod closes', async () => {
   const { client, pod, bytes, over, clock } = await joined()
   const received = ended(client)
   pod.on('data', chunk => pod.end(`you said ${chunk}`))
@@ -68,7 +68,7 @@ it('bytes go both ways and are counted, and the client gets all that came before
   expect(clock.running).toBe(0)
 })
 
-it('a client that has ended its side still gets the answer', async () => {
+it('delivers the response after the client half-closes', async () => {
   const { client, pod, over } = await joined()
   const received = ended(client)
   client.end('question')
@@ -78,14 +78,14 @@ it('a client that has ended its side still gets the answer', async () => {
   expect(await over).toBeNull()
 })
 
-it('a client that has ended and a pod that says nothing are not kept for ever', async () => {
+it('times out if the Pod is silent after the client half-closes', async () => {
   const { client, remote, over } = await joined()
   client.end()
   expect(await over).toBeNull()
   expect(remote.destroyed).toBe(true)
 })
 
-it('a client that goes away takes its connection to the pod with it', async () => {
+it('closes the Pod connection when the client disconnects', async () => {
   const { client, pod, over } = await joined()
   pod.resume()
   const podClosed = new Promise(resolve => pod.once('close', resolve))
@@ -95,7 +95,7 @@ it('a client that goes away takes its connection to the pod with it', async () =
   await podClosed
 })
 
-it('what goes wrong on the way is told, and the client sees a reset, not an end', async () => {
+it('reports a remote error and resets the client connection', async () => {
   const { client, remote, over } = await joined()
   const received = ended(client)
   const body = { kind: 'unreachable', message: 'lost' } as const
@@ -104,7 +104,7 @@ it('what goes wrong on the way is told, and the client sees a reset, not an end'
   await expect(received).rejects.toMatchObject({ code: 'ECONNRESET' })
 })
 
-it('a client that does not read holds up the pod, and nothing piles up between', async () => {
+it('applies backpressure to the Pod when the client does not read', async () => {
   const { client, local, remote, pod, bytes } = await joined()
   client.pause()
   const chunk = Buffer.alloc(1_048_576)

@@ -25,8 +25,8 @@ async function listening(
   return listener
 }
 
-describe('a port that is taken', () => {
-  it('is told with the forward of ours that holds it', async () => {
+describe('a port in use', () => {
+  it('is reported with the port forward that uses it', async () => {
     const { port } = await listening(0)
     await expect(listening(port, () => 'the port forward to Service shop/web in prod')).rejects.toMatchObject(
       {
@@ -39,7 +39,7 @@ describe('a port that is taken', () => {
     )
   })
 
-  it.runIf(process.platform === 'linux')('is told with the program and its number on Linux', async () => {
+  it.runIf(process.platform === 'linux')('is reported with the process name and PID on Linux', async () => {
     const script = `const server = require('net').createServer().listen(0, '127.0.0.1', () => console.log(server.address().port))`
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'pipe', 'inherit'] })
     opened.push({ close: () => child.kill('SIGKILL') })
@@ -50,7 +50,7 @@ describe('a port that is taken', () => {
     })
   })
 
-  it('is not offered, nor is one that is offered already', async () => {
+  it('is skipped by findFreePort, as are excluded ports', async () => {
     const { port } = await listening(0)
     expect(await freePort(port, new Set())).not.toBe(port)
     const free = await freePort(0, new Set())
@@ -59,7 +59,7 @@ describe('a port that is taken', () => {
   })
 })
 
-it('an address that this machine does not have is told', async () => {
+it('rejects an address that is not local', async () => {
   const elsewhere = listen({
     address: '192.0.2.1',
     port: 0,
@@ -70,7 +70,7 @@ it('an address that this machine does not have is told', async () => {
   await expect(elsewhere).rejects.toMatchObject({ body: { reason: 'NoAddress' } })
 })
 
-it('a listener lets go of its port at once', async () => {
+it('releases the port immediately on close', async () => {
   const { port, close } = await listening(0)
   close()
   const server = createServer().listen(port, '127.0.0.1')
@@ -78,7 +78,7 @@ it('a listener lets go of its port at once', async () => {
   await once(server, 'listening')
 })
 
-it('sockets that listen are found in the kernel’s table, and no others', () => {
+it('parses only listening sockets from /proc/net/tcp', () => {
   const table = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 0100007F:1F90 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000        0 4242 1 0000000000000000 100 0 0 10 0
    1: 0100007F:1F90 0100007F:C000 01 00000000:00000000 00:00000000 00000000  1000        0 4343 1 0000000000000000 20 4 30 10 -1

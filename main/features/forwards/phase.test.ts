@@ -19,14 +19,9 @@ const reason = { kind: 'unreachable', message: 'lost' } as const
 
 it.each([
   ['open with a pod', current, pod, { phase: 'open' }],
+  ['open with a reason while the watch is stale', { state: 'stale', reason }, pod, { phase: 'open', reason }],
   [
-    'open, with why it may be old, while the watch is lost',
-    { state: 'stale', reason },
-    pod,
-    { phase: 'open', reason },
-  ],
-  [
-    'waiting while the watch is lost and no pod is known',
+    'waiting while the watch is stale and no Pod is known',
     { state: 'stale', reason },
     null,
     { phase: 'waiting', reason },
@@ -48,7 +43,7 @@ it.each([
     [],
     /has no selector, and its EndpointSlices reference no Pods/,
   ],
-])('what is waited for is told', (of, candidates, message) => {
+])('explains why no Pod is ready', (of, candidates, message) => {
   const { phase, reason: why } = phaseOf(current, null, candidates, of)
   expect(phase).toBe('waiting')
   expect(why?.message).toMatch(message)

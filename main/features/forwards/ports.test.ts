@@ -40,7 +40,7 @@ const service = target('Service', {
   ],
 })
 
-it('a workload offers what its containers declare, sidecars too, before it has a pod', () => {
+it("lists container and sidecar ports from a workload's template", () => {
   expect(
     offeredPorts(workload, null).map(port => [port.asked, port.remote, port.protocol, port.container]),
   ).toEqual([
@@ -51,7 +51,7 @@ it('a workload offers what its containers declare, sidecars too, before it has a
   ])
 })
 
-it('a Service offers its own, with where they lead in its pods', () => {
+it("lists a Service's ports with their target ports", () => {
   expect(offeredPorts(service, template.spec).map(port => [port.asked, port.remote, port.scheme])).toEqual([
     ['443', 8080, 'https'],
     ['53', 53, ''],
@@ -61,9 +61,9 @@ it('a Service offers its own, with where they lead in its pods', () => {
 it.each([
   ['a declared port by its name', workload, 'web', 8080, 'http'],
   ['a port that no container declares', workload, '9999', 9999, ''],
-  ['a port that is declared for UDP alone, by its number', workload, '53', 53, ''],
+  ['a port number that is declared only for UDP', workload, '53', 53, ''],
   ['a port of a Service by its name', service, 'secure', 8080, 'https'],
-])('%s may be asked for', (_rule, of, asked, remote, scheme) => {
+])('accepts %s', (_rule, of, asked, remote, scheme) => {
   expect(checkedPort(of, asked, template.spec)).toMatchObject({ asked, remote, scheme })
 })
 
@@ -80,7 +80,7 @@ it.each([
     '80',
     /Service shop\/web has no port 80. Available ports: 443 \(secure\)/,
   ],
-  ['a port of UDP', service, '53', /uses UDP/],
-])('%s is refused with what there is', (_rule, of, asked, message) => {
+  ['a UDP port', service, '53', /uses UDP/],
+])('rejects %s', (_rule, of, asked, message) => {
   expect(() => checkedPort(of, asked, template.spec)).toThrow(message)
 })

@@ -109,8 +109,8 @@ async function remembered(): Promise<Forward> {
   return started
 }
 
-describe('what listens', () => {
-  it('is listed and can be stopped though the settings were cleared', async () => {
+describe('a running forward', () => {
+  it('stays listed and can be stopped after the settings are reset', async () => {
     const { id, ...started } = await registry.start(session.context, wanted)
     settings.change(defaultSettings)
     await expect.poll(() => listed().map(one => one.id), patient).toEqual([id])
@@ -120,7 +120,7 @@ describe('what listens', () => {
     await expect.poll(() => isFree(portOf({ id, ...started })), patient).toBe(true)
   })
 
-  it('stays remembered when there are more than are kept, and the oldest that stands still goes', async () => {
+  it('stays saved when the limit evicts the oldest stopped forward', async () => {
     const first = await registry.start(session.context, wanted)
     const [kept] = settings.value.get().forwards
     const others = Array.from({ length: 199 }, (_, at) => ({ ...kept!, id: `other-${at}` }))
@@ -130,7 +130,7 @@ describe('what listens', () => {
     expect([ids.length, ids[0], ids[1], ids.at(-1)]).toEqual([200, first.id, 'other-1', last.id])
   })
 
-  it('can be stopped while its pods are still read', async () => {
+  it('can be stopped while its Pods are still loading', async () => {
     const { id, phase, startedAt, ports } = await registry.start(session.context, wanted)
     expect([phase, startedAt > 0]).toEqual(['starting', true])
     expect(await isFree(ports[0]?.local ?? 0)).toBe(false)
@@ -148,7 +148,7 @@ describe('while a forward starts', () => {
     ['forget', 'reads its target'],
   ] as const
 
-  it.each(cases)('%s ends the start that %s', async (how, when) => {
+  it.each(cases)('%s cancels it while it %s', async (how, when) => {
     const { id, ...rest } = await remembered()
     const opened = Promise.withResolvers<void>()
     if (when === 'opens its context') opening = opened.promise
@@ -166,7 +166,7 @@ describe('while a forward starts', () => {
     expect(settings.value.get().forwards).toHaveLength(how === 'stop' ? 1 : 0)
   })
 
-  it('a second start waits for nobody, and one after a stop begins anew', async () => {
+  it('ignores a duplicate start, but starts again after a stop', async () => {
     const { id } = await remembered()
     const opened = Promise.withResolvers<void>()
     opening = opened.promise

@@ -156,8 +156,8 @@ const until = (claim: () => void): Promise<void> => vi.waitFor(claim, { timeout:
 const untilLines = (...expected: readonly string[]) => until(() => expect(lines).toEqual(expected))
 const untilFollowed = () => until(() => expect(log.followers).toBe(1))
 
-describe('a connection that is lost', () => {
-  it('is made again from the last line on: what came twice is dropped, equal lines are not', async () => {
+describe('after a disconnect', () => {
+  it('resumes without duplicates, but keeps identical lines', async () => {
     log.write('a', 'b', 'b')
     follow()
     await untilLines('a', 'b', 'b')
@@ -168,7 +168,7 @@ describe('a connection that is lost', () => {
     expect(marks).toEqual([])
   })
 
-  it('in the middle of a line gives the line once, whole', async () => {
+  it('emits a partially received line once, in full', async () => {
     const at = Date.now()
     const whole = stamped(at, 'a long line')
     log.answers.push(response => {
@@ -185,7 +185,7 @@ describe('a connection that is lost', () => {
     expect(marks).toEqual([])
   })
 
-  it('while the log is rotated leaves a mark where lines may be missing', async () => {
+  it('marks a possible gap if the log was rotated', async () => {
     log.write('a')
     follow()
     await untilLines('a')
@@ -197,7 +197,7 @@ describe('a connection that is lost', () => {
     expect(marks[0]).toContain('Log lines may be missing')
   })
 
-  it('before a line came misses none that were written meanwhile', async () => {
+  it('misses no lines if none had been received yet', async () => {
     follow(running, { tail: 0 })
     await untilFollowed()
     log.cut()
@@ -205,7 +205,7 @@ describe('a connection that is lost', () => {
     await untilLines('meanwhile')
   })
 
-  it('after a tail does not bring what lies before the tail', async () => {
+  it('does not emit lines older than the requested tail', async () => {
     log.write('1', '2', '3', '4')
     follow(running, { tail: 1 })
     await untilLines('4')
@@ -216,8 +216,8 @@ describe('a connection that is lost', () => {
   })
 })
 
-describe('a run that ends', () => {
-  it('is read to its end, and the next one from its begin', async () => {
+describe('when a run ends', () => {
+  it('reads it to the end, then reads the next run from the start', async () => {
     log.write('run 0')
     const following = follow()
     await untilLines('run 0')
@@ -240,7 +240,7 @@ describe('a run that ends', () => {
     expect(marks).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
-  it('while the connection is lost is made up from the log of the run before', async () => {
+  it('recovers missed lines from the previous log', async () => {
     log.write('run 0')
     const [first] = log.lines
     const following = follow()
@@ -255,7 +255,7 @@ describe('a run that ends', () => {
     expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
-  it('and others after it, all unseen, are told', async () => {
+  it('reports runs that were missed entirely', async () => {
     log.write('run 0')
     const following = follow()
     await untilLines('run 0')
@@ -269,7 +269,7 @@ describe('a run that ends', () => {
     expect(marks.join(' ')).toContain('may be missing')
   })
 
-  it('for good ends the following', async () => {
+  it('stops if the container will not restart', async () => {
     log.write('a')
     const following = follow()
     await untilLines('a')
@@ -283,7 +283,7 @@ describe('a run that ends', () => {
     expect([lines, marks, phase]).toEqual([['a', 'b'], [], 'ended'])
   })
 
-  it('with its pod ends the following, too', async () => {
+  it('stops if the Pod was deleted', async () => {
     log.write('a')
     const following = follow()
     await untilLines('a')
@@ -319,7 +319,7 @@ describe('a run that ends', () => {
     await until(() => expect(marks).toContain('Pod web was recreated.'))
   })
 
-  it('of a container that ran only seemingly is gone on with: the stream ended, the container did not', async () => {
+  it('reconnects if only the stream ended', async () => {
     log.write('a')
     follow()
     await untilLines('a')
@@ -330,8 +330,8 @@ describe('a run that ends', () => {
   })
 })
 
-describe('what a server or a node says in place of a log', () => {
-  it('429 is waited for as long as it says', async () => {
+describe('error responses', () => {
+  it('honors Retry-After on a 429', async () => {
     log.write('a')
     log.answers.push(status(429, 'too many requests', { 'retry-after': '1' }))
     const began = performance.now()
@@ -342,7 +342,7 @@ describe('what a server or a node says in place of a log', () => {
     expect(log.queries).toHaveLength(2)
   })
 
-  it('a container that waits to start is waited for', async () => {
+  it('waits for a container to start', async () => {
     log.answers.push(status(400, 'container "app" in pod "web" is waiting to start: ContainerCreating'))
     follow()
     await until(() =>
@@ -355,7 +355,7 @@ describe('what a server or a node says in place of a log', () => {
     await untilLines('begun')
   })
 
-  it('a kubelet that cannot be reached is named, and asked again', async () => {
+  it('reports an unreachable kubelet and retries', async () => {
     log.answers.push(
       status(
         500,
@@ -368,7 +368,7 @@ describe('what a server or a node says in place of a log', () => {
     await untilLines('back')
   })
 
-  it('a denial is final, in the words of the server', async () => {
+  it("fails with the server's message on a 403", async () => {
     log.answers.push(status(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'))
     follow()
     await done
@@ -376,7 +376,7 @@ describe('what a server or a node says in place of a log', () => {
     expect(reason).toContain('cannot get resource "pods/log"')
   })
 
-  it('a log that the runtime cannot give is a mark, no line', async () => {
+  it('shows a runtime error as a marker instead of a line', async () => {
     log.answers.push(response => {
       response.writeHead(200)
       response.end('unable to retrieve container logs for containerd://1234')
@@ -389,7 +389,7 @@ describe('what a server or a node says in place of a log', () => {
     ])
   })
 
-  it('credentials that expired are waited for, and the log goes on after the login', async () => {
+  it('resumes after expired credentials are renewed', async () => {
     log.write('a')
     follow()
     await untilLines('a')
@@ -405,7 +405,7 @@ describe('what a server or a node says in place of a log', () => {
   })
 })
 
-it('a container that waits for ever, with its pod changing all the while, leaves nothing behind', async () => {
+it('does not leak listeners while a waiting container receives updates', async () => {
   const added = vi.spyOn(EventTarget.prototype, 'addEventListener')
   const removed = vi.spyOn(EventTarget.prototype, 'removeEventListener')
   const waiting = { ...running, run: null, isRunning: false, waiting: 'CrashLoopBackOff' }
@@ -423,7 +423,7 @@ it('a container that waits for ever, with its pod changing all the while, leaves
   expect(left).toBeLessThan(100)
 })
 
-it('closing ends the connection and all waiting', async () => {
+it('closes the connection and cancels waits on close', async () => {
   log.write('a')
   const following = follow()
   await untilFollowed()

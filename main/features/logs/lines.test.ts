@@ -6,7 +6,7 @@ import { NumberList } from './numberList.ts'
 import { SeenLines } from './seenLines.ts'
 import { TimeReader } from './times.ts'
 
-describe('bytes are parted into lines', () => {
+describe('LineSplitter', () => {
   const split = (parts: readonly string[], longest = 1000) => {
     const splitter = new LineSplitter(longest)
     const lines: [string, number][] = []
@@ -18,7 +18,7 @@ describe('bytes are parted into lines', () => {
 
   it.each<[string, readonly string[], readonly [string, number][]]>([
     [
-      'within one part',
+      'splits a single chunk',
       ['a\nb\n'],
       [
         ['a', 0],
@@ -26,7 +26,7 @@ describe('bytes are parted into lines', () => {
       ],
     ],
     [
-      'over several',
+      'joins lines across chunks',
       ['a', 'b\nc', '', 'd\n'],
       [
         ['ab', 0],
@@ -34,7 +34,7 @@ describe('bytes are parted into lines', () => {
       ],
     ],
     [
-      'empty ones',
+      'keeps empty lines',
       ['\n\na\n'],
       [
         ['', 0],
@@ -43,7 +43,7 @@ describe('bytes are parted into lines', () => {
       ],
     ],
     [
-      'one without an end',
+      'flushes a last line without a newline',
       ['a\nb'],
       [
         ['a', 0],
@@ -52,7 +52,7 @@ describe('bytes are parted into lines', () => {
     ],
   ])('%s', (_what, parts, lines) => expect(split(parts)).toEqual(lines))
 
-  it('one that is too long keeps its beginning, and the rest is counted', () => {
+  it('truncates long lines and counts the dropped bytes', () => {
     expect(split(['abcdef\ngh\n'], 4)).toEqual([
       ['abcd', 2],
       ['gh', 0],
@@ -63,13 +63,13 @@ describe('bytes are parted into lines', () => {
     ])
   })
 
-  it('a line of 10 MB is kept to its first megabyte', () => {
+  it('truncates a 10 MB line to 1 MB', () => {
     const lines = split([...Array.from({ length: 160 }, () => 'x'.repeat(65_536)), '\n'], 1_048_576)
     expect(lines.map(([line, cut]) => [line.length, cut])).toEqual([[1_048_576, 9_437_184]])
   })
 })
 
-describe('times in front of lines', () => {
+describe('TimestampParser', () => {
   const read = (line: string) => new TimeReader().read(Buffer.from(line))
 
   it.each([
@@ -89,13 +89,13 @@ describe('times in front of lines', () => {
     '2026-01-02T03:04:05.1 x',
     '2026-01-02T0x:04:05Z x',
     '2026-01-02T03:04:05Zx',
-  ])('%j has none', line => expect(read(line).prefix).toBe(0))
+  ])('finds no timestamp in %j', line => expect(read(line).prefix).toBe(0))
 })
 
-describe('the store', () => {
+describe('LineStore', () => {
   const put = (store: LineStore, text: string, source = 0): void => store.line(source, Buffer.from(text), 0)
 
-  it('numbers lines and marks together, and gives back what was put in', () => {
+  it('stores lines and markers in one sequence', () => {
     const store = new LineStore()
     store.line(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
     store.mark({ source: null, text: 'a gap', meaning: 'warning' })
@@ -110,7 +110,7 @@ describe('the store', () => {
     expect([store.first, store.end, store.lines, store.taken]).toEqual([0, 3, 2, 2])
   })
 
-  it('lets the oldest blocks go when there is no room, and says how many lines that were', () => {
+  it('evicts the oldest blocks at the byte limit and counts dropped lines', () => {
     const store = new LineStore({ bytes: 4 * 1024 * 1024, lines: 1_000_000 })
     for (let line = 0; line < 100_000; line++) put(store, `line ${line} ${'x'.repeat(100)}`)
     expect(store.bytes).toBeLessThanOrEqual(4 * 1024 * 1024)
@@ -122,7 +122,7 @@ describe('the store', () => {
     expect([...store.levels].reduce((sum, count) => sum + count)).toBe(store.lines)
   })
 
-  it('holds no more lines than it may, and the longest line alone', () => {
+  it('enforces the line limit and stores a line of the maximum length', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 10_000 })
     for (let line = 0; line < 30_000; line++) put(store, 'x')
     expect(store.lines).toBeLessThanOrEqual(10_000)
@@ -130,7 +130,7 @@ describe('the store', () => {
     expect(store.block(30_000).text(30_000)).toHaveLength(1024 * 1024)
   })
 
-  it('a snapshot stays readable while its lines make room', () => {
+  it('keeps a snapshot readable after eviction', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 5000 })
     for (let line = 0; line < 5000; line++) put(store, `line ${line}`)
     const { blocks, first } = store.snapshot()
@@ -140,7 +140,7 @@ describe('the store', () => {
   })
 })
 
-it('a list of numbers is found in and let go from the front', () => {
+it('NumberList supports binary search and dropping from the front', () => {
   const list = new NumberList()
   for (let number = 0; number < 50_000; number++) list.push(number * 3)
   expect([list.at(0), list.at(49_999), list.lowerBound(30), list.lowerBound(31)]).toEqual([
@@ -154,7 +154,7 @@ it('a list of numbers is found in and let go from the front', () => {
   expect(list.at(list.length - 1)).toBe(200_000)
 })
 
-describe('after a lost connection', () => {
+describe('SeenLines', () => {
   const line = (second: number, text: string): string =>
     `2026-01-02T03:04:${String(second).padStart(2, '0')}.5Z ${text}`
   const times = new TimeReader()
@@ -164,7 +164,7 @@ describe('after a lost connection', () => {
     return { seen, take }
   }
 
-  it('what comes twice is dropped, and equal lines by their count', () => {
+  it('drops repeats, matching identical lines by count', () => {
     const { seen, take } = taker()
     for (const text of ['a', 'b', 'b']) take(line(5, text))
     seen.resume()
@@ -177,7 +177,7 @@ describe('after a lost connection', () => {
     ])
   })
 
-  it('it is asked for from the second before the last line on', () => {
+  it('resumes one second before the last line', () => {
     const { seen, take } = taker()
     expect(seen.resumeFrom).toBeNull()
     take(line(5, 'a'))
@@ -185,7 +185,7 @@ describe('after a lost connection', () => {
     expect(seen.resumeFrom).toBe(Date.parse('2026-01-02T03:04:08Z') / 1000)
   })
 
-  it('a gap is told once, before the first line that does not join on', () => {
+  it('reports a gap once if the resumed log does not overlap', () => {
     const { seen, take } = taker()
     take(line(5, 'a'))
     seen.resume()
@@ -197,7 +197,7 @@ describe('after a lost connection', () => {
     ])
   })
 
-  it('lines of the same second that were not asked for stay out', () => {
+  it('drops lines older than the first line', () => {
     const { seen, take } = taker()
     take('2026-01-02T03:04:05.7Z tail')
     seen.resume()
@@ -208,7 +208,7 @@ describe('after a lost connection', () => {
     expect(take('2026-01-02T03:04:05.8Z next')).toBe('new')
   })
 
-  it('a line of the other stream that is a moment late is known again', () => {
+  it('recognizes repeats of slightly out-of-order lines', () => {
     const { seen, take } = taker()
     for (const [second, text] of [
       [5, 'a'],
@@ -227,14 +227,14 @@ describe('after a lost connection', () => {
     expect(seen.isApart).toBe(false)
   })
 
-  it('a clock that went back is said to bring doubt', () => {
+  it('warns if the clock moves backward', () => {
     const { seen, take } = taker()
     take(line(50, 'a'))
     take(line(10, 'b'))
     expect(seen.takeDoubt()).toContain('moved back by 40 s')
   })
 
-  it('another run is another log: it need not join on', () => {
+  it('does not require overlap after a restart', () => {
     const { seen, take } = taker()
     take(line(5, 'a'))
     seen.newRun()

@@ -22,7 +22,7 @@ async function* texts(...parts: readonly string[]): AsyncGenerator<string> {
   yield* parts
 }
 
-it('writes a file that only its owner may read, and leaves nothing beside it', async () => {
+it('writes a file with mode 0600 and leaves no temp file', async () => {
   const saved = await save(path.join(folder, 'new', 'a.log'), texts('ä\n', 'b\n'))
   expect(saved).toEqual({ path: path.join(folder, 'new', 'a.log'), bytes: 5 })
   expect(await readFile(saved.path, 'utf8')).toBe('ä\nb\n')
@@ -30,7 +30,7 @@ it('writes a file that only its owner may read, and leaves nothing beside it', a
   expect(await readdir(path.join(folder, 'new'))).toEqual(['a.log'])
 })
 
-it('never writes over what is there', async () => {
+it('never overwrites an existing file', async () => {
   const file = path.join(folder, 'a.log')
   await writeFile(file, 'mine')
   await expect(save(file, texts('other'))).rejects.toThrow('already exists')
@@ -46,7 +46,7 @@ it('never writes over what is there', async () => {
   expect((await readdir(folder)).sort()).toEqual(['a.log', 'b.log'])
 })
 
-it('a failure on the way leaves nothing', async () => {
+it('cleans up after a failure', async () => {
   const failing = async function* (): AsyncGenerator<string> {
     yield 'begun'
     throw new Error('no more')
@@ -55,7 +55,7 @@ it('a failure on the way leaves nothing', async () => {
   expect(await readdir(folder)).toEqual([])
 })
 
-it('what the disk takes in parts is written whole', async () => {
+it('handles partial writes', async () => {
   const probe = await open(path.join(folder, 'probe'), 'w')
   const handles = Object.getPrototypeOf(probe) as typeof probe
   await probe.close()
@@ -70,7 +70,7 @@ it('what the disk takes in parts is written whole', async () => {
   expect(saved.bytes).toBe(4000)
 })
 
-it('one that is given up ends as such, and leaves nothing', async () => {
+it('cleans up after cancellation', async () => {
   const store = new LineStore()
   for (let line = 0; line < 1000; line++) store.line(0, Buffer.from(`line ${line}`), 0)
   const saving = new AbortController()
@@ -90,7 +90,7 @@ it('one that is given up ends as such, and leaves nothing', async () => {
 })
 
 it.each(['relative.log', '', '/', '/tmp/', '/tmp/.profile', '/tmp/a\0b.log', '~/.profile', '~other/a.log'])(
-  '%j is no path for it',
+  'rejects the path %j',
   async wanted => {
     const failure = await save(wanted, texts('a')).catch((error: unknown) => error)
     expect(isAppError(failure) && failure.body.kind).toBe('invalid')
@@ -98,13 +98,13 @@ it.each(['relative.log', '', '/', '/tmp/', '/tmp/.profile', '/tmp/a\0b.log', '~/
   },
 )
 
-it('a name that a program might run gets the ending of a log', async () => {
+it('appends .log to other extensions', async () => {
   await mkdir(path.join(folder, 'bin'))
   const { path: file } = await save(path.join(folder, 'bin', 'tool.sh'), texts('a'))
   expect(path.basename(file)).toBe('tool.sh.log')
 })
 
-it('a tilde is the home folder, and without a path the file goes to its downloads', async () => {
+it('expands ~ and defaults to the Downloads folder', async () => {
   await mkdir(path.join(folder, 'Downloads'))
   expect((await save('~/a.txt', texts('a'))).path).toBe(path.join(folder, 'a.txt'))
   vi.stubEnv('XDG_CONFIG_HOME', path.join(folder, 'none'))

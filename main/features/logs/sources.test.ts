@@ -129,9 +129,13 @@ describe('containers', () => {
   })
 
   it.each<[string, Partial<LogOptions>, readonly string[]]>([
-    ['those that run beside each other, sidecars among them', {}, ['web/mesh', 'web/app', 'web/proxy']],
-    ['all', { isAll: true }, ['web/prepare', 'web/mesh', 'web/app', 'web/proxy', 'web/debug']],
-    ['those that are named', { containers: ['prepare', 'app'] }, ['web/prepare', 'web/app']],
+    ['follows regular containers and sidecars by default', {}, ['web/mesh', 'web/app', 'web/proxy']],
+    [
+      'follows all containers with isAll',
+      { isAll: true },
+      ['web/prepare', 'web/mesh', 'web/app', 'web/proxy', 'web/debug'],
+    ],
+    ['follows only the named containers', { containers: ['prepare', 'app'] }, ['web/prepare', 'web/app']],
   ])('%s', (_what, more, expected) => {
     begin(more)
     take(full)
@@ -139,7 +143,7 @@ describe('containers', () => {
   })
 })
 
-it('what several wrote before is merged by its times; what comes then stands as it comes', async () => {
+it('merges initial lines by timestamp and emits later lines as they arrive', async () => {
   logs.set('one', at(1, 'a') + at(4, 'd') + at(5, 'e'))
   logs.set('two', at(2, 'b') + at(3, 'c') + at(6, 'f'))
   logs.set('gone', '')
@@ -157,7 +161,7 @@ it('what several wrote before is merged by its times; what comes then stands as 
   ])
 })
 
-it('a pod that joins is read from its first line, and told; one made anew under its name, too', async () => {
+it('announces new and recreated Pods and reads them from the start', async () => {
   logs.set('one', at(1, 'a'))
   begin({ tail: 1 })
   take(pod('one'))
@@ -176,7 +180,7 @@ it('a pod that joins is read from its first line, and told; one made anew under 
   expect(sources.list).toHaveLength(2)
 })
 
-it('a hundred are followed at once; those left out are told, and join when there is room', async () => {
+it('follows at most 100 containers and adds the rest as slots become free', async () => {
   const pods = Array.from({ length: 130 }, (_, index) => pod(`p${String(index).padStart(3, '0')}`))
   begin({ tail: 0 })
   take(...pods)

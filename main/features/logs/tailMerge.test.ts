@@ -17,7 +17,7 @@ async function fill(input: TailInput, length: number): Promise<number> {
   return Number.POSITIVE_INFINITY
 }
 
-it('the lines of several containers come out in the order of their times', async () => {
+it('merges lines in timestamp order', async () => {
   const out: [number, number][] = []
   const merge = new TailMerge(systemClock, new Slicer(), (source, { time }) =>
     out.push([source, time.second]),
@@ -44,21 +44,18 @@ it.each([
   [1024, 1024],
   [100_000, 11],
   [1024 * 1024, 1],
-])(
-  'a container is not read on when its lines of %d bytes fill a megabyte, or are 2,000',
-  async (length, most) => {
-    const taken = vi.fn()
-    const merge = new TailMerge(systemClock, new Slicer(), taken)
-    const [full, silent] = [merge.add(0), merge.add(1)]
-    const done = merge.run()
-    expect(await fill(full, length)).toBe(most)
-    expect(taken).not.toHaveBeenCalled()
-    const room = full.room()
-    silent.end()
-    // Resolves once all buffered lines have been emitted.
-    await room
-    expect(taken).toHaveBeenCalledTimes(most)
-    full.end()
-    await done
-  },
-)
+])('pauses an input of %d-byte lines at 1 MB or 2,000 lines', async (length, most) => {
+  const taken = vi.fn()
+  const merge = new TailMerge(systemClock, new Slicer(), taken)
+  const [full, silent] = [merge.add(0), merge.add(1)]
+  const done = merge.run()
+  expect(await fill(full, length)).toBe(most)
+  expect(taken).not.toHaveBeenCalled()
+  const room = full.room()
+  silent.end()
+  // Resolves once all buffered lines have been emitted.
+  await room
+  expect(taken).toHaveBeenCalledTimes(most)
+  full.end()
+  await done
+})

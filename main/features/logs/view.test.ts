@@ -60,7 +60,7 @@ function shown(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
 }
 
 describe('a filter', () => {
-  it('takes lines as they come, by text, level, member and source; marks stay', async () => {
+  it('matches by text, level, field and source, and keeps markers', async () => {
     const { store, view, put, texts, settled } = shown()
     view.update(viewOf({}, { text: 'keep' }))
     put('keep 1')
@@ -82,7 +82,7 @@ describe('a filter', () => {
     await settled(2)
   })
 
-  it('shows lines around those that are met, and marks them as such', async () => {
+  it('includes context lines around matches', async () => {
     const { view, put, settled } = shown()
     for (let line = 0; line < 100; line++) put(`line ${line}`)
     view.update(viewOf({}, { text: 'line 50', around: 2 }))
@@ -96,7 +96,7 @@ describe('a filter', () => {
     ])
   })
 
-  it('of 200,000 lines is worked out in slices that let others in, and is given up for another', async () => {
+  it('yields to the event loop and can be replaced while running', async () => {
     const { view, slicer, put, settled } = shown()
     for (let line = 0; line < 200_000; line++) put(`request ${line} took ${line % 300} ms`)
     let turns = 0
@@ -118,7 +118,7 @@ describe('a filter', () => {
   it.each([
     ['a filter', viewOf({}, { text: 'x+y', isPattern: true })],
     ['a search', viewOf({ search: search('nothing') })],
-  ])('%s looks at the clock after each line when they are long', async (_what, asked) => {
+  ])('%s checks the time budget after each long line', async (_what, asked) => {
     const { view, slicer, put } = shown()
     for (let line = 0; line < 100; line++) put('x'.repeat(64_000))
     view.update(asked)
@@ -126,7 +126,7 @@ describe('a filter', () => {
     view.close()
   })
 
-  it('that is no pattern is refused, and what is shown stays', async () => {
+  it('rejects an invalid pattern without changing the view', async () => {
     const { view, put, texts } = shown()
     put('a')
     expect(() => view.update(viewOf({}, { text: '(', isPattern: true }))).toThrow(
@@ -137,7 +137,7 @@ describe('a filter', () => {
 })
 
 describe('a window', () => {
-  it('at the end follows; at a place it stays, and moves along when lines make room', async () => {
+  it('follows the end, or stays on the same lines during eviction', async () => {
     const { store, view, put, texts } = shown({ bytes: 64 * 1024 * 1024, lines: 10_000 })
     for (let line = 0; line < 9000; line++) put(`line ${line}`)
     expect(texts().at(-1)).toBe('line 8999')
@@ -153,7 +153,7 @@ describe('a window', () => {
     expect(view.part().start).toBe(0)
   })
 
-  it('while paused stands still, and says how many lines came', () => {
+  it('freezes while paused and counts new lines', () => {
     const { view, put, texts } = shown()
     for (let line = 0; line < 20; line++) put(`line ${line}`)
     view.update(viewOf({ isPaused: true }))
@@ -166,7 +166,7 @@ describe('a window', () => {
 })
 
 describe('a search', () => {
-  it('counts and finds in both directions what the filter lets through', async () => {
+  it('counts matches and finds them in both directions', async () => {
     const { view, put } = shown()
     for (let line = 0; line < 1000; line++) put(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
     view.update(viewOf({ search: search('HERE') }))
@@ -187,7 +187,7 @@ describe('a search', () => {
     expect([view.part().hits, await find(-1, false)]).toEqual([null, null])
   })
 
-  it('is given up at once when it is not wanted any more', async () => {
+  it('stops immediately on abort', async () => {
     const { store, put } = shown()
     for (let line = 0; line < 1000; line++) put(`line ${line}`)
     const view = new LinesView(
@@ -203,7 +203,7 @@ describe('a search', () => {
     expect(getEventListeners(asking.signal, 'abort')).toEqual([])
   })
 
-  it('waits for lines that were not looked at yet', async () => {
+  it('waits for lines that have not been searched yet', async () => {
     const { view, put } = shown()
     for (let line = 0; line < 100_000; line++) put(`line ${line}`)
     view.update(viewOf({ search: search('line 99999') }))
@@ -215,7 +215,7 @@ describe('long lines', () => {
   const long = (line: number): string => JSON.stringify({ line, text: 'x'.repeat(60_000), end: 'here' })
   const wide = { window: { start: 'end' as const, count: 40 } }
 
-  it('are looked at whole over several frames, each of which asks for the next', async () => {
+  it('are parsed across several frames', async () => {
     const { view, changed, put } = shown()
     for (let line = 0; line < 40; line++) put(long(line))
     view.update(viewOf(wide))
@@ -236,7 +236,7 @@ describe('long lines', () => {
     expect(lengths).toEqual(Array.from({ length: 40 }, (_, line) => long(line).length))
   })
 
-  it('are met by what is not shown of them, once they were looked at', async () => {
+  it('match on text beyond the displayed part', async () => {
     const { view, put } = shown()
     for (let line = 0; line < 40; line++) put(long(line))
     view.update(viewOf({ ...wide, search: search('here') }))
@@ -265,7 +265,7 @@ describe('long lines', () => {
 })
 
 describe('a line', () => {
-  it('of a megabyte is cut for showing, and says by how much', () => {
+  it('is truncated for display and reports the omitted length', () => {
     const { store, view } = shown()
     store.line(0, Buffer.from(`x${'ü'.repeat(500_000)}`), 0, 9_000_000)
     const [entry] = view.part().entries
@@ -273,13 +273,13 @@ describe('a line', () => {
     expect(entry?.text).toBe(`x${'ü'.repeat(3999)}`)
   })
 
-  it('of bytes that are no UTF-8, or zero, has them replaced', () => {
+  it('has invalid UTF-8 and null bytes replaced', () => {
     const { store, view } = shown()
     store.line(0, Buffer.from([0x61, 0xff, 0x62, 0x00, 0xc3]), 0)
     expect(view.part().entries[0]?.text).toBe('a\ufffdb\ufffd\ufffd')
   })
 
-  it('keeps its colours where it is cut, and its members', () => {
+  it('keeps its colors when truncated and exposes JSON fields', () => {
     const { put, view } = shown()
     put(`\u001b[31m${'r'.repeat(5000)}`)
     put('{"level":"warn","a":{"b":1}}')
@@ -288,7 +288,7 @@ describe('a line', () => {
     expect(second).toMatchObject({ level: 'warn', fields: { level: 'warn', 'a.b': '1' } })
   })
 
-  it('500 of the longest make a frame of bounded size', () => {
+  it('is shortened to keep a frame of 500 long lines small', () => {
     const { view, put } = shown()
     for (let line = 0; line < 500; line++) put(JSON.stringify({ text: 'x'.repeat(20_000) }))
     view.update(viewOf({ window: { start: 'end', count: 500 } }))

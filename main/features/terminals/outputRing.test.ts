@@ -25,7 +25,7 @@ function drain(reader: OpenState<unknown, TerminalOutput>): { bytes: Buffer; fro
 }
 
 it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 700_000])(
-  'keeps the last bytes of %d, at their offsets',
+  'keeps the most recent of %d bytes at their original offsets',
   async total => {
     const output = ring()
     for (let at = 0; at < total; at += 10_007) await output.push(pattern(at, Math.min(10_007, total - at)))
@@ -37,7 +37,7 @@ it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 70
   },
 )
 
-it('gives at most 64 KB at once and says that there is more', async () => {
+it('returns at most 64 KB per read and notifies if more is available', async () => {
   const output = ring()
   await output.push(pattern(0, 100_000))
   let told = 0
@@ -48,7 +48,7 @@ it('gives at most 64 KB at once and says that there is more', async () => {
   expect([told, reader.take()]).toEqual([1, undefined])
 })
 
-it('begins where a reader wants, and at the end for one that wants what never was', async () => {
+it('starts at the requested offset, clamped to the end', async () => {
   const output = ring()
   await output.push(pattern(0, 1000))
   expect(drain(output.read(900, () => undefined)).bytes.equals(pattern(900, 100))).toBe(true)
@@ -72,7 +72,7 @@ it('waits for an active reader, so that it loses nothing', async () => {
   expect(all.equals(pattern(0, capacity + 10_000))).toBe(true)
 })
 
-it('one reader that takes wakes every writer that waits for it', async () => {
+it('wakes all blocked writers when a reader advances', async () => {
   const output = ring()
   const reader = output.read(0, () => undefined)
   await output.push(pattern(0, capacity))
@@ -87,7 +87,7 @@ it('one reader that takes wakes every writer that waits for it', async () => {
   expect(drain(reader).skipped).toBe(0)
 })
 
-it('does not wait for a reader that takes nothing for seconds, nor for one that is gone', async () => {
+it('stops waiting for an idle or closed reader', async () => {
   let now = 0
   const timers: (() => void)[] = []
   const clock = {
@@ -113,7 +113,7 @@ it('does not wait for a reader that takes nothing for seconds, nor for one that 
   expect(await settled(second)).toBe(true)
 })
 
-it('says once that nothing more comes, and takes that back when it goes on', async () => {
+it('reports the end of output once and can resume afterward', async () => {
   const output = ring()
   const reader = output.read(0, () => undefined)
   await output.push(pattern(0, 5))

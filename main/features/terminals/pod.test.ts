@@ -21,17 +21,17 @@ function pod(more: { annotations?: object; spec?: object; status?: object } = {}
 
 const annotation = { 'kubectl.kubernetes.io/default-container': 'b' }
 
-describe('the container that is meant', () => {
+describe('resolveContainer', () => {
   it.each([
-    ['the first', {}, '', 'a'],
-    ['that of the annotation', { annotations: annotation }, '', 'b'],
+    ['the first container by default', {}, '', 'a'],
+    ['the annotated default container', { annotations: annotation }, '', 'b'],
     [
-      'the first where the annotation names none',
+      'the first container if the annotated one is missing',
       { annotations: { ...annotation, 'kubectl.kubernetes.io/default-container': 'z' } },
       '',
       'a',
     ],
-    ['the one that is named', { annotations: annotation }, 'a', 'a'],
+    ['the requested container', { annotations: annotation }, 'a', 'a'],
     ['an init container by its name', {}, 'i', 'i'],
     [
       'a debug container by its name',
@@ -39,11 +39,11 @@ describe('the container that is meant', () => {
       'debugger-x',
       'debugger-x',
     ],
-  ] as const)('is %s', (_what, more, named, chosen) => {
+  ] as const)('returns %s', (_what, more, named, chosen) => {
     expect(containerOf(pod(more), named).name).toBe(chosen)
   })
 
-  it('is told where there is none of the name', () => {
+  it('throws for an unknown container', () => {
     let body: AppErrorBody | null = null
     try {
       containerOf(pod(), 'z')
@@ -54,33 +54,33 @@ describe('the container that is meant', () => {
   })
 })
 
-describe('why a container does not run', () => {
+describe('getNotRunningError', () => {
   const state = (given: object) => ({
     status: { phase: 'Running', containerStatuses: [{ name: 'a', state: given }] },
   })
   it.each([
-    ['it runs', state({ running: { startedAt: 'x' } }), null],
+    ['returns null for a running container', state({ running: { startedAt: 'x' } }), null],
     [
-      'it waits',
+      'describes a waiting container',
       state({ waiting: { reason: 'ImagePullBackOff', message: 'no such image' } }),
       'Container a of Pod p is waiting: ImagePullBackOff.',
     ],
     [
-      'it ended',
+      'describes a terminated container',
       state({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),
       'Container a of Pod p exited with code 137 (OOMKilled).',
     ],
     [
-      'nothing is known of it',
+      'falls back to the Pod phase',
       { status: { phase: 'Pending' } },
       'Container a of Pod p is not running yet. The Pod is Pending.',
     ],
-    ['there is no status', {}, 'Container a of Pod p is not running yet.'],
+    ['handles a missing status', {}, 'Container a of Pod p is not running yet.'],
   ])('%s', (_what, more, message) => {
     expect(whyNotRunning(pod(more), 'a')?.message ?? null).toBe(message)
   })
 
-  it('the node’s own words stand beside', () => {
+  it("includes the kubelet's message as a cause", () => {
     expect(
       whyNotRunning(pod(state({ waiting: { reason: 'x', message: 'no such image' } })), 'a')?.causes,
     ).toEqual(['no such image'])
@@ -92,7 +92,7 @@ it.each([
   [{ os: { name: 'windows' } }, true],
   [{ os: { name: 'linux' } }, false],
   [{ nodeSelector: { 'kubernetes.io/os': 'windows' } }, true],
-])('a pod of %o is one of Windows: %s', (spec, expected) => {
+])('isWindowsPod(%o) is %s', (spec, expected) => {
   expect(saysWindows(pod({ spec }))).toBe(expected)
 })
 
@@ -104,25 +104,29 @@ it.each([
   { metadata: {} },
   { metadata: {}, spec: { containers: [{}] } },
   { metadata: 1, spec: {} },
-])('what is no pod, or a strange one, is read without trust: %o', value => {
+])('parsePod does not throw for %o', value => {
   expect(() => readPodForm(value)).not.toThrow()
 })
 
-describe('the exit code of a run', () => {
+describe('exitCodeOf', () => {
   const after = (status: object) => pod({ status: { containerStatuses: [{ name: 'a', ...status }] } })
   it.each([
-    ['that just ended', { restartCount: 2, state: { terminated: { exitCode: 3 } } }, 3],
     [
-      'that was followed by another',
+      'uses the current state if it is terminated',
+      { restartCount: 2, state: { terminated: { exitCode: 3 } } },
+      3,
+    ],
+    [
+      'uses lastState after a restart',
       { restartCount: 3, state: { running: {} }, lastState: { terminated: { exitCode: 4 } } },
       4,
     ],
     [
-      'that still goes on',
+      'returns null while running',
       { restartCount: 2, state: { running: {} }, lastState: { terminated: { exitCode: 9 } } },
       null,
     ],
-    ['of which nobody tells', {}, null],
+    ['returns null without a state', {}, null],
   ])('%s', (_what, status, code) => {
     expect(exitCodeOf(after(status), 'a', 2)).toBe(code)
   })

@@ -8,13 +8,13 @@ import { isNotFoundCode, readMark, shellAttempts } from './shell.ts'
 const folder = mkdtempSync(join(tmpdir(), 'shells-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.skipIf(process.platform === 'win32')('the best shell is found by one command', () => {
+describe.skipIf(process.platform === 'win32')('shell launcher', () => {
   it.each([
     { there: ['bash', 'ash'], best: 'bash' },
     { there: ['bash'], best: 'bash' },
     { there: ['ash'], best: 'ash' },
     { there: [], best: 'sh' },
-  ])('of sh, $there: $best', ({ there, best }) => {
+  ])('picks $best when sh and $there are installed', ({ there, best }) => {
     const path = mkdtempSync(join(folder, 'path-'))
     // The fake shells print their names. The real sh runs the launcher.
     for (const name of there)
@@ -27,13 +27,13 @@ describe.skipIf(process.platform === 'win32')('the best shell is found by one co
     expect(Buffer.from(rest).toString().trim()).toBe(best === 'sh' ? 'ran sh xterm-256color' : `ran ${best}`)
   })
 
-  it('without a terminal nothing is put out but what the shell does', () => {
+  it('prints no marker without a TTY', () => {
     const [, ...words] = shellAttempts(false, false)[0] ?? []
     expect(spawnSync('/bin/sh', words, { input: 'echo only\n' }).stdout.toString()).toBe('only\n')
   })
 })
 
-it('where there is no sh others are tried, and on Windows those of Windows', () => {
+it('falls back to other shells, and uses PowerShell or cmd on Windows', () => {
   expect(shellAttempts(false, true).slice(1)).toEqual([['bash'], ['ash'], ['/busybox/sh']])
   expect(shellAttempts(true, true)).toEqual([['powershell'], ['cmd']])
 })
@@ -46,11 +46,11 @@ it.each([
   '\u001b]7777;bash',
   '\u001b]7777;BASH\u0007',
   'x\u001b]7777;sh\u0007',
-])('output that begins otherwise is left as it is: %j', text => {
+])('leaves output without a valid marker unchanged: %j', text => {
   const { shell, rest } = readMark(Buffer.from(text))
   expect([shell, Buffer.from(rest).toString()]).toEqual([null, text])
 })
 
-it('exit codes of what is not there', () => {
+it('treats exit codes 126 and 127 as not found', () => {
   expect([0, 1, 126, 127, 128, 137].filter(isNotFoundCode)).toEqual([126, 127])
 })

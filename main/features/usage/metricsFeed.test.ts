@@ -79,7 +79,7 @@ const all = [{ kind: 'pods', namespace: '' }] as const
 const look = (scopes: readonly { readonly kind: 'pods' | 'nodes'; readonly namespace: string }[] = all) =>
   feed.look(scopes, () => undefined)
 
-test('metrics are asked for only while somebody looks, and once for all who do', async () => {
+test('shares one poll among subscribers and stops without any', async () => {
   await clock.pass(60_000)
   expect(asked).toHaveLength(0)
   const looks = [look(), look(), look([{ kind: 'pods', namespace: 'shop' }])]
@@ -94,7 +94,7 @@ test('metrics are asked for only while somebody looks, and once for all who do',
   expect(clock.timers.size).toBe(0)
 })
 
-test('what was measured stays for who comes back, and grows into a history', async () => {
+test('keeps the history for later subscribers', async () => {
   const first = look()
   await clock.pass(40_000)
   first.close()
@@ -121,7 +121,7 @@ test('sort values that were read during a poll are replaced when it ends', async
   expect(numbers?.values()).toEqual(new Map([['shop/web', 10]]))
 })
 
-test('a server that fails leaves the last figures with their age', async () => {
+test('keeps the last values and their time when the server fails', async () => {
   const one = look()
   await clock.pass(100)
   const { at } = one.state()
@@ -133,7 +133,7 @@ test('a server that fails leaves the last figures with their age', async () => {
   expect(feed.pods.items.get('shop/web')?.latest.cpu).toBe(10)
 })
 
-test('where all pods may not be read, those of the namespaces that may be are', async () => {
+test('falls back to allowed namespaces if the cluster-wide list is forbidden', async () => {
   answer = path => {
     if (path.includes('/namespaces/')) return { items: [podMetrics('shop', 'web', '10m')] }
     throw new AppError({ kind: 'denied', message: 'you may not' })
@@ -148,7 +148,7 @@ test('where all pods may not be read, those of the namespaces that may be are', 
   expect(feed.pods.items.has('shop/web')).toBe(true)
 })
 
-test('a namespace that its rights allow and the server denies is asked for once a beat', async () => {
+test('tries a forbidden fallback namespace only once per poll', async () => {
   answer = () => {
     throw new AppError({ kind: 'denied', message: 'you may not' })
   }
@@ -175,7 +175,7 @@ test('a namespace that its rights allow and the server denies is asked for once 
   expect(asked).toHaveLength(before + 2)
 })
 
-test('a mistake of ours is said and thrown, and the next beat asks again', async () => {
+test('reports and rethrows internal errors, then polls again', async () => {
   const thrown: unknown[] = []
   const note = (error: unknown): void => void thrown.push(error)
   const others = process.listeners('unhandledRejection')
@@ -198,7 +198,7 @@ test('a mistake of ours is said and thrown, and the next beat asks again', async
   }
 })
 
-test('a server without metrics is asked for none until it has them', async () => {
+test('does not poll until the metrics API is discovered', async () => {
   served = false
   const one = look()
   await clock.pass(60_000)
@@ -210,7 +210,7 @@ test('a server without metrics is asked for none until it has them', async () =>
   expect(one.state().state).toBe('live')
 })
 
-test('a pod that is gone is forgotten after a while, and answers of any shape do no harm', async () => {
+test('expires missing Pods and tolerates malformed responses', async () => {
   look()
   await clock.pass(100)
   for (const odd of [null, {}, { items: 'x' }, { items: [null, 3, {}, { metadata: 7, containers: {} }] }]) {

@@ -34,7 +34,7 @@ async function leaveBehind(name: string): Promise<void> {
 }
 
 // Windows uses named pipes, which leave nothing behind.
-it.skipIf(process.platform === 'win32')('removes only the socket folders of killed runs', async () => {
+it.skipIf(process.platform === 'win32')('removes only the socket folders of killed processes', async () => {
   await leaveBehind('gatehouse-aB3dE6')
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))
@@ -51,6 +51,6 @@ it.skipIf(process.platform === 'win32')('removes only the socket folders of kill
   expect((await readdir(folder)).sort()).toEqual(kept.sort())
 })
 
-it('a folder that cannot be listed is no failure', async () => {
+it('ignores a folder that cannot be listed', async () => {
   await removeStale(join(folder, 'none'))
 })

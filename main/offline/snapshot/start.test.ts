@@ -22,7 +22,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-it('serves the sample from a thread at a socket in a private folder, which goes when it stops', async () => {
+it('serves the sample from a private socket folder and removes it on stop', async () => {
   const sample = await startSample({ folder })
   const made = dirname(sample.socketPath)
   if (hasSocketFolder) expect(statSync(made).mode & 0o777).toBe(0o700)
@@ -41,7 +41,7 @@ it('serves the sample from a thread at a socket in a private folder, which goes 
   expect(await readdir(folder)).toEqual([])
 })
 
-it('stands still when told to', async () => {
+it('makes no changes in static mode', async () => {
   const sample = await startSample({ folder, still: true })
   const versionNow = async () =>
     (
@@ -56,7 +56,7 @@ it('stands still when told to', async () => {
   await sample.stop()
 })
 
-it('takes another folder where the path would be too long for a socket', async () => {
+it('falls back to the temp directory if the socket path is too long', async () => {
   const deep = join(folder, 'x'.repeat(100))
   const sample = await startSample({ folder: deep, still: true })
   expect(sample.socketPath.startsWith(deep)).toBe(false)
@@ -64,12 +64,12 @@ it('takes another folder where the path would be too long for a socket', async (
   await sample.stop()
 })
 
-it('leaves nothing behind when its thread cannot start', async () => {
+it('cleans up if the worker fails to start', async () => {
   await expect(startSample({ folder, workerUrl: new URL('file:///nowhere/worker.js') })).rejects.toThrow()
   expect(await readdir(folder)).toEqual([])
 })
 
-it('runs bundled, its worker and its schemas beside the bundle', async () => {
+it('finds its worker and schemas when bundled', async () => {
   await writeFile(join(folder, 'package.json'), '{"type":"module"}')
   const entry = join(folder, 'entry.ts')
   await writeFile(
@@ -100,7 +100,7 @@ it('runs bundled, its worker and its schemas beside the bundle', async () => {
   }
 })
 
-it('the bench serves changing pods from a process of its own and ends with its input', async () => {
+it('the benchmark server changes Pods and exits when stdin closes', async () => {
   const child = spawn(
     process.execPath,
     [join(here, '../../../test/bench/changingCluster.ts'), '--pods', '200', '--churn', '500'],
@@ -125,7 +125,7 @@ it('the bench serves changing pods from a process of its own and ends with its i
   if (hasSocketFolder) expect(existsSync(dirname(socketPath))).toBe(false)
 })
 
-it('the bench can forget its history, so that watches from before get a 410', async () => {
+it('the benchmark server expires old watches after compaction', async () => {
   const bench = await startBench({ pods: 20, changesPerSecond: 2000, folder })
   const { metadata } = await askJson<{ readonly metadata: { readonly resourceVersion: string } }>(
     bench.socketPath,

@@ -28,7 +28,7 @@ export class PlainSession implements ClusterSession {
   readonly wakeups = new Observable(0)
   readonly isProtected = false
   readonly connect = (): never => {
-    throw new Error('a plain session opens no connections')
+    throw new Error('TestSession does not support connect')
   }
   readonly namespaces = new Observable<readonly string[]>([])
   suspicions = 0
@@ -67,7 +67,7 @@ export class PlainSession implements ClusterSession {
   }
 
   figures(): never {
-    throw new Error('a plain session has no figures')
+    throw new Error('TestSession does not collect statistics')
   }
 
   close(): void {
@@ -157,5 +157,5 @@ export class PlainApi<S extends ClusterSession = PlainSession> implements ApiCli
 }
 
 function unused(): never {
-  throw new Error('watches do not ask for this')
+  throw new Error('not implemented in TestApi')
 }

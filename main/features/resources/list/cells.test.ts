@@ -32,16 +32,16 @@ const read = (
     names.map(name => column(name)),
   ).read(received(cells, created), now, undefined)
 
-describe('relative times become moments', () => {
-  test('Age is the time of creation, which has its seconds', () => {
+describe('age conversion', () => {
+  test('uses the exact creation time for Age', () => {
     expect(read(pods, ['Age'], ['5d3h'], now - 12_345)).toEqual([now - 12_345])
   })
 
-  test('an age of an object without time of creation counts from when it came', () => {
+  test('parses the printed age if the creation time is unknown', () => {
     expect(read(pods, ['Age'], ['5m'])).toEqual([now - minutes(5)])
   })
 
-  test('restarts tick within their text', () => {
+  test('extracts the age from a Restarts cell', () => {
     expect(read(pods, ['Restarts'], ['3 (5m ago)'])).toEqual([
       { prefix: '3 (', since: now - minutes(5), suffix: ' ago)' },
     ])
@@ -56,12 +56,12 @@ describe('relative times become moments', () => {
     expect(read(pods, [name], [text])).toEqual([text])
   })
 
-  test('events tick by their last sight', () => {
+  test("converts an Event's Last Seen column", () => {
     const events = { group: '', version: 'v1', resource: 'events' }
     expect(read(events, ['Last Seen', 'Reason'], ['90s', '90s'])).toEqual([now - 90_000, '90s'])
   })
 
-  test('the duration of a job ticks while it runs', () => {
+  test("keeps a Job's Duration updating only while it runs", () => {
     const jobs = { group: 'batch', version: 'v1', resource: 'jobs' }
     expect(read(jobs, ['Status', 'Duration'], ['Running', '2m'])).toEqual([
       'Running',
@@ -70,7 +70,7 @@ describe('relative times become moments', () => {
     expect(read(jobs, ['Status', 'Duration'], ['Complete', '2m'])).toEqual(['Complete', '2m'])
   })
 
-  test('columns of type date tick, but for Created At, which is a timestamp', () => {
+  test('converts date columns, except Created At', () => {
     const reader = new CellReader(pods, [column('Due', 'date'), column('Created At', 'date')])
     const cells = ['3h', '2026-06-01T11:00:00Z']
     expect(reader.read(received(cells), now, undefined)).toEqual([now - minutes(180), cells[1]])
@@ -78,14 +78,14 @@ describe('relative times become moments', () => {
   })
 })
 
-test('cells that read the same are the same, though an age lost its seconds', () => {
+test('reuses the previous cells if they display the same', () => {
   const reader = new CellReader(pods, [column('Restarts'), column('Status')])
   const first = reader.read(received(['3 (5m ago)', 'Running']), now, undefined)
   expect(reader.read(received(['3 (5m ago)', 'Running']), now + 900, first)).toBe(first)
   expect(reader.read(received(['4 (1s ago)', 'Running']), now + 900, first)).not.toBe(first)
 })
 
-test('odd cells are kept as text', () => {
+test('serializes object and array cells as JSON', () => {
   expect(read(pods, ['A', 'B', 'C', 'D', 'E'], [{ x: 1 }, [1, 2], null, true])).toEqual([
     '{"x":1}',
     '[1,2]',

@@ -18,21 +18,24 @@ const columns = [
   { name: 'Age', description: '', type: 'date', priority: 0 },
 ] as const
 
-test('CSV quotes by RFC 4180, ends lines with CRLF, and writes times in full', () => {
+test('uses RFC 4180 quoting, CRLF and ISO timestamps', () => {
   expect(csvOf(columns, [row('a,"b"\nc', Date.parse('2026-01-02T03:04:05Z'))])).toBe(
     'Name,Age\r\n"a,""b""\nc",2026-01-02T03:04:05.000Z\r\n',
   )
 })
 
-test.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx', '\nx', '＝1+1'])('%j cannot run as a formula', text => {
-  expect(csvOf(columns, [row(text, null)])).toBe(`Name,Age\r\n"'${text}",\r\n`)
-})
+test.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx', '\nx', '＝1+1'])(
+  'escapes the spreadsheet formula %j',
+  text => {
+    expect(csvOf(columns, [row(text, null)])).toBe(`Name,Age\r\n"'${text}",\r\n`)
+  },
+)
 
-test('what may be split at another separator is quoted', () => {
+test('quotes values that contain a semicolon', () => {
   expect(csvOf(columns, [row('a;=1+1', null)])).toBe('Name,Age\r\n"a;=1+1",\r\n')
 })
 
-test('a number stays a number', () => {
+test('does not escape negative numbers', () => {
   const numbers = [{ name: 'Size', description: '', type: 'integer', priority: 0 }] as const
   expect(csvOf(numbers, [row(-3)])).toBe('Size\r\n-3\r\n')
 })

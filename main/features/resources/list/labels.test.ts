@@ -3,7 +3,7 @@ import { tally } from './labels.ts'
 
 const labelled = (labels: unknown) => ({ metadata: { labels } })
 
-test('labels and their values come most frequent first', () => {
+test('sorts keys and values by frequency', () => {
   const items = [
     labelled({ app: 'web', tier: 'front' }),
     labelled({ app: 'web' }),
@@ -15,7 +15,7 @@ test('labels and their values come most frequent first', () => {
   ])
 })
 
-test('odd shapes are passed over, and no name reaches a prototype', () => {
+test('ignores malformed items and is safe against prototype pollution', () => {
   const items = [null, 3, {}, labelled(null), labelled('x'), labelled({ a: 1, __proto__x: 'y' })]
   expect(tally([...items, JSON.parse('{"metadata":{"labels":{"__proto__":"evil"}}}')])).toEqual([
     { key: '__proto__', values: ['evil'] },
@@ -23,7 +23,7 @@ test('odd shapes are passed over, and no name reaches a prototype', () => {
   ])
 })
 
-test('what is told is bounded', () => {
+test('limits the number of keys and values', () => {
   const many = Array.from({ length: 500 }, (_, index) => labelled({ [`key-${index}`]: 'x', id: `${index}` }))
   const terms = tally(many)
   expect(terms).toHaveLength(100)

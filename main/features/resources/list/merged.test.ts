@@ -85,13 +85,13 @@ async function frameWhere(
 const phaseOf = (frame: TableFrame, context: string) =>
   frame.sources.find(source => source.context === context)?.status.phase
 
-test('a context that is not open waits while the others of the list are live', async () => {
+test('shows live contexts while a closed context waits', async () => {
   const frame = await frameWhere(['blue', 'closed'], one => phaseOf(one, 'blue') === 'live' && one.total > 0)
   expect(phaseOf(frame, 'closed')).toBe('waiting')
   expect(frame.keys).toHaveLength(1)
 })
 
-test('a list whose home is not open shows the others', async () => {
+test('shows the other contexts when the first is closed', async () => {
   const frame = await frameWhere(
     ['closed', 'green'],
     one => phaseOf(one, 'green') === 'live' && one.total > 0,
@@ -99,14 +99,14 @@ test('a list whose home is not open shows the others', async () => {
   expect(frame.columns.map(({ name }) => name)).toContain('Context')
 })
 
-test('a server that serves the kind in another version is read in that one, and says so', async () => {
+test('falls back to the served version and reports it', async () => {
   const asked = { ...sourceOf('').resource, version: 'v9' }
   const frame = await frameWhere(['blue', 'green'], one => one.total === 2, asked)
   expect(frame.sources.map(({ resource }) => resource?.version)).toEqual(['v1', 'v1'])
   expect(servers[0]!.asked.every(({ path }) => path.startsWith('/api/v1/'))).toBe(true)
 })
 
-test('a discovery that comes later turns the list to the version that is served', async () => {
+test('switches to the served version when discovery arrives late', async () => {
   const api = apis.get('blue')!
   const known = api.discovery.get()
   api.discovery.set({ resources: [], failures: [], readAt: 0 })
@@ -120,7 +120,7 @@ test('a discovery that comes later turns the list to the version that is served'
   expect(phaseOf(frame, 'blue')).toBe('live')
 })
 
-test('copying takes what is there and waits for no context that is not connected', async () => {
+test('copies rows without waiting for closed contexts', async () => {
   const started = performance.now()
   const text = await tables['tables.copy'](
     { ...common, sources: ['blue', 'closed', 'green'].map(one => sourceOf(one)), format: 'names', keys: [] },
@@ -130,7 +130,7 @@ test('copying takes what is there and waits for no context that is not connected
   reportBudget('tables.merge', performance.now() - started, 'ms', 5000)
 })
 
-test('rows of a context that has no such column stand last, whichever way it is sorted', () => {
+test('sorts rows without the column last in both directions', () => {
   const storeOf = (context: string, columns: readonly string[], rows: readonly (readonly string[])[]) => {
     const store = new RowStore(context, pods, true, systemClock)
     store.setColumns(columns.map(name => ({ name, type: 'string', description: '', priority: 0 })))

@@ -77,8 +77,8 @@ async function until(
 
 const isLive = (frame: TableFrame) => frame.sources.every(({ status }) => status.phase === 'live')
 
-describe('a view', () => {
-  test('shows rows in natural order and follows changes', async () => {
+describe('tables.view', () => {
+  test('sorts rows naturally and streams changes', async () => {
     const first = await until(isLive)
     expect(first.columns.map(({ name }) => name)).toEqual(['Namespace', 'Name', 'Status', 'Age'])
     expect(first.keys.map(key => key.split('|').at(-1))).toEqual(['a-1', 'a-9', 'a-10'])
@@ -87,7 +87,7 @@ describe('a view', () => {
     expect(next.rows.map(({ name, cells }) => [name, cells[2]])).toEqual([['a-5', 'Failed']])
   })
 
-  test('tells how many rows there will be while they come', async () => {
+  test('reports the expected total while loading', async () => {
     server.script = ({ query }, response) => {
       if (query.get('sendInitialEvents') !== 'true') return false
       response.writeHead(200).flushHeaders()
@@ -99,7 +99,7 @@ describe('a view', () => {
     expect(frame.sources[0]?.status).toEqual({ phase: 'loading', received: 0, total: 3 })
   })
 
-  test('of a context that is not open waits, and starts when it is', async () => {
+  test('waits for a context to open', async () => {
     const api = apis.get('blue')!
     apis.delete('blue')
     expect((await until(() => true)).sources).toEqual([
@@ -109,7 +109,7 @@ describe('a view', () => {
     expect((await until(isLive)).total).toBe(3)
   })
 
-  test('gives up the rows of a context that is closed and takes those of its successor', async () => {
+  test('switches to the new session when a context is reopened', async () => {
     await until(isLive)
     const before = apis.get('blue')!
     apis.set('blue', new PlainApi(new PlainSession(base, 'blue')))
@@ -120,7 +120,7 @@ describe('a view', () => {
     before.close()
   })
 
-  test('of named namespaces asks for those alone', async () => {
+  test('requests only the selected namespaces', async () => {
     server.put('till/x')
     const sources = [{ context: 'blue', resource: pods, namespaces: ['shop', 'till', 'shop'] }]
     await until(isLive, { sources })
@@ -129,18 +129,18 @@ describe('a view', () => {
   })
 })
 
-describe('copies', () => {
+describe('tables.copy', () => {
   const copy = (more: object) =>
     tables['tables.copy']({ ...params(), format: 'names', keys: [], ...more }, new AbortController().signal)
 
-  test('names of all matching rows, or of the chosen ones', async () => {
+  test('copies the names of all matching or selected rows', async () => {
     expect(await copy({})).toBe('a-1\na-9\na-10')
     expect(await copy({ filter: 'a-1' })).toBe('a-1\na-10')
     const frame = await until(isLive)
     expect(await copy({ keys: [frame.keys[1]] })).toBe('a-9')
   })
 
-  test('CSV has the columns of the table', async () => {
+  test("copies the table's columns as CSV", async () => {
     expect((await copy({ format: 'csv', filter: 'a-9' })).split('\r\n')).toEqual([
       'Namespace,Name,Status,Age',
       'shop,a-9,Running,2026-01-01T00:00:00.000Z',
@@ -148,7 +148,7 @@ describe('copies', () => {
     ])
   })
 
-  test('giving up a copy releases its watch', async () => {
+  test('releases the watch on abort', async () => {
     const controller = new AbortController()
     apis.get('blue')!.session.become('connecting')
     const copying = tables['tables.copy']({ ...params(), format: 'names', keys: [] }, controller.signal)

@@ -43,7 +43,7 @@ class HandFed implements Watches {
   readonly stores = new Map<string, RowStore>()
   readonly phases = new Map<string, Observable<SourcePhase>>()
   objects = (): never => {
-    throw new Error('tables watch no objects')
+    throw new Error('tables should not watch full objects')
   }
   share: Watches['share'] = (api, target, kind) => {
     const key = `${api.context}/${target.namespace}`
@@ -121,8 +121,8 @@ class Receiver {
   }
 }
 
-describe('against a model that sorts and filters everything each time', () => {
-  test.each([1, 2, 3, 4, 5])('windows are the same after every change, seed %i', seed => {
+describe('compared with a full sort and filter', () => {
+  test.each([1, 2, 3, 4, 5])('produces the same window after every change (seed %i)', seed => {
     const random = seededRandom(seed)
     const pick = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!
     const { watches, open } = scene(['blue', 'green'])
@@ -187,7 +187,7 @@ describe('against a model that sorts and filters everything each time', () => {
     frames.close()
   })
 
-  test('a large table is put in a new order in slices, with changes meanwhile', async () => {
+  test('re-sorts a large table in slices while it changes', async () => {
     const random = seededRandom(9)
     const { watches, open } = scene(['blue'])
     const frames = open({ window: { start: 0, count: 100 } })
@@ -220,7 +220,7 @@ describe('against a model that sorts and filters everything each time', () => {
 })
 
 describe('frames', () => {
-  test('only rows that changed are sent, and none when nothing in the window did', () => {
+  test('contain only changed rows', () => {
     const { watches, open } = scene(['blue'])
     const frames = open({ window: { start: 0, count: 2 } })
     const store = watches.stores.get('blue/')!
@@ -237,7 +237,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('after an update all of the window is sent, since older frames may have been dropped', () => {
+  test('contain the whole window after an update', () => {
     const { watches, open } = scene(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
@@ -249,7 +249,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('several contexts add a Context column, namespaced kinds a Namespace column', () => {
+  test('include Context and Namespace columns when needed', () => {
     const { watches, open } = scene(['blue', 'green'])
     const frames = open()
     for (const store of watches.stores.values()) {
@@ -270,7 +270,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('an object made again under its name is the same row with another uid, and counts as changed', () => {
+  test('keep the key of a recreated object and mark it as changed', () => {
     const { watches, open } = scene(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
@@ -286,7 +286,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('readable namespaces take the place of what is denied', () => {
+  test('fall back to readable namespaces when the cluster-wide list is forbidden', () => {
     const { watches, open } = scene(['blue'])
     const frames = open()
     const error = { kind: 'denied', message: 'no' } as const
@@ -308,7 +308,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('changes a second are told, and fall when nothing changes any more', () => {
+  test('report the change rate, which decays when idle', () => {
     const { clock, watches, open } = scene(['blue'])
     const frames = open()
     const store = watches.stores.get('blue/')!
@@ -359,7 +359,7 @@ describe('filters', () => {
   })
 })
 
-test('the order of any column is total, and what has no value is last both ways', () => {
+test('sorts quantities numerically, with missing values last', () => {
   const store = new RowStore('prod', pods, true, new StillClock())
   store.setColumns(['Name', 'Capacity'].map(name => ({ name, type: 'string', description: '', priority: 0 })))
   for (const [name, capacity] of [
@@ -375,7 +375,7 @@ test('the order of any column is total, and what has no value is last both ways'
   expect(names(true)).toEqual(['a', 'd', 'b', 'c'])
 })
 
-test('a sorted list finds, replaces and removes as an array would, over many chunks', () => {
+test('SortedList matches a sorted array across many chunks', () => {
   const random = seededRandom(4)
   const list = new SortedList<{ readonly key: number; readonly round: number }>((a, b) => a.key - b.key)
   const model = new Map<number, { readonly key: number; readonly round: number }>()
@@ -393,7 +393,7 @@ test('a sorted list finds, replaces and removes as an array would, over many chu
   expect(list.slice(1234, 10)).toEqual(expected.slice(1234, 1244))
 })
 
-test('text of a row is that of its cells', () => {
+test('converts cells to text', () => {
   const row: Pick<StoredRow, 'cells'> = { cells: ['a', 3, true, null] }
   expect(row.cells.map(textOfCell)).toEqual(['a', '3', 'true', ''])
 })

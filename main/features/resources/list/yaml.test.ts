@@ -34,7 +34,7 @@ async function result(objects: readonly (readonly [string, string])[], options: 
   return values
 }
 
-test('documents stand in the order asked for, whichever comes first, without managed fields', async () => {
+test('keeps the requested order and omits managedFields', async () => {
   const options = optionsFor(async (_context, name) => {
     if (name === 'a') await new Promise(resolve => setTimeout(resolve, 20))
     return podOf(name)
@@ -53,7 +53,7 @@ test('documents stand in the order asked for, whichever comes first, without man
   )
 })
 
-test('an object that is gone is named with its reason and does not keep the others', async () => {
+test('reports a missing object and copies the others', async () => {
   const options = optionsFor((_context, name) =>
     name === 'gone'
       ? Promise.reject(new AppError({ kind: 'gone', message: 'pods "gone" not found' }))
@@ -74,7 +74,7 @@ test('an object that is gone is named with its reason and does not keep the othe
   expect(values.at(-1)?.text).toContain('name: b')
 })
 
-test('progress is told with each object', async () => {
+test('reports progress after each object', async () => {
   const values = await result(
     [
       ['dev', 'a'],
@@ -86,7 +86,7 @@ test('progress is told with each object', async () => {
   expect(values.map(({ done }) => done)).toEqual([1, 2, 3])
 })
 
-test('of several contexts each document names its own, on one line whatever the name holds', async () => {
+test('labels each document with its context on a single line', async () => {
   const options = optionsFor((_context, name) => Promise.resolve(podOf(name)), {
     contextName: name => `${name}\nkind: Evil`,
   })
@@ -106,7 +106,7 @@ test('of several contexts each document names its own, on one line whatever the 
   expect(last?.text).not.toMatch(/^kind: Evil/m)
 })
 
-test('the text is bounded: what is too much is left out by name', async () => {
+test('reports objects that exceed the length limit', async () => {
   const options = optionsFor((_context, name) => Promise.resolve(podOf(name)), { mostText: 60 })
   const last = (
     await result(
@@ -121,7 +121,7 @@ test('the text is bounded: what is too much is left out by name', async () => {
   expect(last?.text).toContain('name: a')
 })
 
-test('what may not leave main does not', async () => {
+test('redacts objects before copying', async () => {
   const options = optionsFor(
     (_context, name) => Promise.resolve(podOf(name, { data: { key: 'c2VjcmV0' } })),
     {
@@ -132,7 +132,7 @@ test('what may not leave main does not', async () => {
   expect(last?.text).not.toContain('c2VjcmV0')
 })
 
-test('closing ends what is under way and asks for nothing more', async () => {
+test('stops fetching on close', async () => {
   let asked = 0
   const options = optionsFor(() => {
     asked++

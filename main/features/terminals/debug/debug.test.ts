@@ -80,7 +80,7 @@ const removed = (id: string) => terminals.handlers['terminals.removeLeft']({ id 
 const deletions = () => server.seen.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
 
 it.each([true, false])(
-  'a pod whose creation nobody confirmed is told and can be deleted, there: %s',
+  'tracks and deletes a Pod whose create response was lost (exists: %s)',
   async there => {
     isThere = there
     onWrite = (_answer, cut) => cut()
@@ -97,7 +97,7 @@ it.each([true, false])(
   },
 )
 
-it('what the server refused is not there, and nothing is kept of it', async () => {
+it('tracks nothing if the create is forbidden', async () => {
   onWrite = () => undefined
   const { handlers } = terminals
   const { id: plan } = await handlers['terminals.planDebug']({ context: session.context, target }, signal)
@@ -108,7 +108,7 @@ it('what the server refused is not there, and nothing is kept of it', async () =
   expect(listed().left).toEqual([])
 })
 
-it('a pod that is written has its terminal, however many are opened meanwhile', async () => {
+it('reserves a terminal slot while the Pod is being created', async () => {
   const written = Promise.withResolvers<(uid: string) => void>()
   onWrite = written.resolve
   const opening = openDebug()

@@ -25,15 +25,12 @@ it.each([
   ['restricted', restricted],
   ['netadmin', netadmin],
   ['sysadmin', { privileged: true }],
-] as const)(
-  'a debug container of profile %s has the rights that kubectl debug gives it',
-  (profile, expected) => {
-    const patch = containerPatch({ ...inPod, profile }, 'debugger-x', 'u') as {
-      readonly spec: { readonly ephemeralContainers: readonly { readonly securityContext?: object }[] }
-    }
-    expect(patch.spec.ephemeralContainers[0]?.securityContext).toEqual(expected)
-  },
-)
+] as const)("matches kubectl's %s profile for debug containers", (profile, expected) => {
+  const patch = containerPatch({ ...inPod, profile }, 'debugger-x', 'u') as {
+    readonly spec: { readonly ephemeralContainers: readonly { readonly securityContext?: object }[] }
+  }
+  expect(patch.spec.ephemeralContainers[0]?.securityContext).toEqual(expected)
+})
 
 it.each([
   ['general', undefined, true, true],
@@ -42,7 +39,7 @@ it.each([
   ['netadmin', netadmin, true, false],
   ['sysadmin', { privileged: true }, true, true],
 ] as const)(
-  'a debug pod of profile %s has what kubectl debug gives it',
+  "matches kubectl's %s profile for node debug Pods",
   (profile, context, sharesHost, mountsRoot) => {
     const { spec } = nodePod({ ...onNode, profile }, 'x') as unknown as {
       readonly spec: Readonly<Record<string, unknown>> & {
@@ -60,14 +57,14 @@ it.each([
   },
 )
 
-it('a debug pod goes to its node whatever is wrong there, and is never started again', () => {
+it('pins a debug Pod to its node, tolerates all taints and never restarts it', () => {
   expect(nodePod(onNode, 'x')).toMatchObject({
     metadata: { name: 'x', namespace: 'n' },
     spec: { nodeName: 'worker-1', restartPolicy: 'Never', tolerations: [{ operator: 'Exists' }] },
   })
 })
 
-it('a debug container is merged into the very pod that was read, and sees whom it is asked to', () => {
+it('includes the Pod UID and the target container in the patch', () => {
   expect(containerPatch(inPod, 'debugger-x', 'u')).toMatchObject({
     metadata: { uid: 'u' },
     spec: {
@@ -79,7 +76,7 @@ it('a debug container is merged into the very pod that was read, and sees whom i
   )
 })
 
-it('the summary says what is written where and what stays', () => {
+it('summarizes what is created and what remains', () => {
   expect(summaryOf(inPod, 'debugger-x')).toBe(
     'Adds ephemeral container debugger-x with image busybox to Pod p in namespace n, sharing the process namespace of container main. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.',
   )
@@ -93,7 +90,7 @@ it.each([
   'node-debugger-worker',
   `node-debugger-${'a'.repeat(253)}`,
   `x-${'a'.repeat(243)}.${'b'.repeat(20)}`,
-])('a name is unique, valid and not too long: %s', beginning => {
+])('generates a unique, valid name from %s', beginning => {
   const name = uniqueName(beginning, Math.random)
   expect(name).toMatch(/^[a-z][-a-z0-9.]*[a-z0-9]$/)
   expect(name).not.toMatch(/[-.]{2}/)

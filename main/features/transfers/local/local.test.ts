@@ -37,26 +37,23 @@ const target = (written: string, name = 'app', mayOverwrite = false) =>
     },
   })
 
-it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])(
-  '“%s” is no path that can be written to',
-  written => {
-    expect(() => localPath(written, '/home/me')).toThrow('is not an absolute path')
-  },
-)
+it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the path “%s”', written => {
+  expect(() => localPath(written, '/home/me')).toThrow('is not an absolute path')
+})
 
-it('a tilde is the home folder', () => {
+it('expands ~ to the home folder', () => {
   expect(localPath('~/a', '/home/$&')).toBe(path.normalize('/home/$&/a'))
   expect(localPath('~', '/home/me')).toBe(path.normalize('/home/me'))
 })
 
-describe('where a copy goes', () => {
-  it('into a folder that is there, under its own name', async () => {
+describe('resolveLocalTarget', () => {
+  it('appends the source name to an existing folder', async () => {
     expect((await target('~/copies')).file).toBe(path.join(home, 'copies/app'))
     expect((await target('~/copies/')).file).toBe(path.join(home, 'copies/app'))
     expect((await target('~/copies/new')).file).toBe(path.join(home, 'copies/new'))
   })
 
-  it('to no place that is not there, or has something', async () => {
+  it('rejects a missing folder or an existing file', async () => {
     await expect(target('~/nothing/new')).rejects.toThrow('does not exist')
     await expect(target('~/nothing/')).rejects.toThrow('does not exist')
     await expect(target('~/.kube/config/new')).rejects.toThrow()
@@ -73,7 +70,7 @@ describe('where a copy goes', () => {
     '~/copies/other.kubeconfig',
     '~/kube-link',
     '~/.config',
-  ])('%s: over no settings and no kubeconfig, whatever is allowed', async written => {
+  ])('rejects the guarded path %s even with overwrite', async written => {
     symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'), 'junction')
     mkdirSync(path.join(home, '.KUBE'), { recursive: true })
     await expect(target(written, written === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
@@ -82,8 +79,8 @@ describe('where a copy goes', () => {
   })
 })
 
-describe.skipIf(process.platform === 'win32')('a tree as a tar', () => {
-  it('has files, folders and links, and tells of what it leaves out', async () => {
+describe.skipIf(process.platform === 'win32')('packTree', () => {
+  it('packs files, folders and symlinks, and reports skipped entries', async () => {
     const top = path.join(home, 'copies')
     mkdirSync(path.join(top, 'inner'))
     writeFileSync(path.join(top, 'inner/file'), 'x'.repeat(100_000))

@@ -42,13 +42,13 @@ const odd = [
   'zażółć 🦉',
 ]
 
-describe.skipIf(process.platform !== 'linux')('a folder is listed with what a container has', () => {
+describe.skipIf(process.platform !== 'linux')('listingScript', () => {
   const means = [
     { form: 'find', programs: ['find'] },
     { form: 'stat', programs: ['stat', 'readlink'] },
     { form: 'test', programs: ['readlink'] },
   ]
-  it.each(means)('with $form, whatever the names', ({ form, programs }) => {
+  it.each(means)('handles unusual file names with $form', ({ form, programs }) => {
     for (const name of odd) {
       writeFileSync(path.join(folder, name), 'x'.repeat(7), { mode: 0o640 })
       utimesSync(path.join(folder, name), 1_700_000_000, 1_700_000_000)
@@ -73,17 +73,17 @@ describe.skipIf(process.platform !== 'linux')('a folder is listed with what a co
     expect(byName.get('nowhere')?.leadsToFolder).toBeUndefined()
   })
 
-  it.each(means)('with $form, an empty one', ({ form, programs }) => {
+  it.each(means)('lists an empty folder with $form', ({ form, programs }) => {
     expect(listed(programs)).toEqual({ form, files: [], isWhole: true })
   })
 
-  it('with no more than can be shown, though there are more', () => {
+  it('stops after the file limit', () => {
     for (let at = 0; at < mostFiles + 50; at++) writeFileSync(path.join(folder, `file-${at}`), '')
     expect(listed(['stat']).files).toHaveLength(mostFiles + 1)
   })
 })
 
-it('a listing that was cut says so, and keeps what is whole', () => {
+it('flags a truncated listing and keeps its complete entries', () => {
   const whole = Buffer.from('find\0ff 1 1.5 -rw-r--r-- a\0\0ff 2 2.5 -rw-r--r-- b\0\0')
   expect(readListing(whole)).toMatchObject({
     isWhole: true,
@@ -92,7 +92,7 @@ it('a listing that was cut says so, and keeps what is whole', () => {
   expect(readListing(whole.subarray(0, -4))).toMatchObject({ isWhole: false, files: [{ name: 'a' }] })
 })
 
-it('what tar complains of is told by entry', () => {
+it('parses GNU and BusyBox tar errors', () => {
   const said = [
     "tar: Removing leading `/' from member names",
     'tar: ./secret/key: Cannot open: Permission denied',

@@ -73,7 +73,7 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
   },
 )
 
-it('an entry that is not read passes, and so does the rest of one that was begun', async () => {
+it('skips unread and partially read entries', async () => {
   const file = (name: string, size: number) =>
     Buffer.concat([
       tarHeader({ type: 'file', path: name, target: '', mode: 0o644, size, modified: 0 }),
@@ -111,7 +111,7 @@ it.skipIf(process.platform === 'win32')(
   },
 )
 
-it('sizes beyond what octal digits hold are written and read', async () => {
+it('round-trips sizes that are too large for octal', async () => {
   const size = 12_345_678_901
   const header = tarHeader({ type: 'file', path: 'big', target: '', mode: 0, size, modified: 0 })
   for await (const item of new TarReader(inPieces(header, 512)).items()) {

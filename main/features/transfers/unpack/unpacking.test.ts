@@ -105,15 +105,15 @@ const last: Made = { path: 'c/last', content: 'the rest goes on' }
 /** Each case has a label, the entries, the expected reason and optional file system rules. */
 const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][] = [
   ['an absolute path', [{ path: '/outside', content: 'x' }], /absolute/],
-  ['a path that goes up', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
-  ['a path that goes up and down again', [{ path: 'c/../c/file', content: 'x' }], /contains “..”/],
-  ['a path that is nothing but up', [{ path: '..', type: '5' }], /contains “..”/],
-  ['a path beside what was asked for', [{ path: 'other', content: 'x' }], /outside the requested path/],
+  ['a path that escapes with ..', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
+  ['a path with an inner ..', [{ path: 'c/../c/file', content: 'x' }], /contains “..”/],
+  ['a path of only ..', [{ path: '..', type: '5' }], /contains “..”/],
+  ['a path outside the requested root', [{ path: 'other', content: 'x' }], /outside the requested path/],
   ['no name', [{ path: '', content: 'x' }], /no name/],
   ['a zero byte in a PAX name', [{ path: 'c/x', before: pax('path', 'c/a\0b') }], /null byte/],
-  ['a PAX name that goes up', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
+  ['a PAX name that escapes with ..', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
   [
-    'a long name of GNU that is absolute',
+    'an absolute GNU long name',
     [{ path: 'c/x', before: announcement('L', Buffer.from('/outside\0')) }],
     /absolute/,
   ],
@@ -122,27 +122,31 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     [{ path: 'c/link', type: '2', target: '/etc/passwd' }],
     /symlink points outside/,
   ],
-  ['a link that goes up', [{ path: 'c/link', type: '2', target: '../outside' }], /symlink points outside/],
   [
-    'a link that goes up from below',
+    'a symlink that escapes with ..',
+    [{ path: 'c/link', type: '2', target: '../outside' }],
+    /symlink points outside/,
+  ],
+  [
+    'a nested symlink that escapes with ..',
     [{ path: 'c/a/b/link', type: '2', target: '../../../x' }],
     /symlink points outside/,
   ],
   [
-    'a PAX link that goes up',
+    'a PAX symlink that escapes with ..',
     [{ path: 'c/l', type: '2', before: pax('linkpath', '../outside') }],
     /symlink points outside/,
   ],
-  ['the copy itself as a link', [{ path: 'c', type: '2', target: 'x' }], /symlink points outside/],
+  ['a symlink as the root', [{ path: 'c', type: '2', target: 'x' }], /symlink points outside/],
   [
-    'a link that leaves through another',
+    'a symlink that escapes through another symlink',
     [
       { path: 'c/dot', type: '2', target: '.' },
       { path: 'c/link', type: '2', target: 'dot/..' },
     ],
     /could point outside/,
   ],
-  ['a link to nowhere', [{ path: 'c/link', type: '2', target: '' }], /invalid target/],
+  ['a symlink with an empty target', [{ path: 'c/link', type: '2', target: '' }], /invalid target/],
   [
     'a file through an earlier link',
     [
@@ -152,7 +156,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     /through the symlink/,
   ],
   [
-    'a file through a link that leads inside',
+    'a file through an internal symlink',
     [
       { path: 'c/dir', type: '2', target: '.' },
       { path: 'c/dir/file', content: 'x' },
@@ -160,7 +164,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     /through the symlink/,
   ],
   [
-    'a folder in the place of a link',
+    'a folder that replaces a symlink',
     [
       { path: 'c/dir', type: '2', target: '.' },
       { path: 'c/dir', type: '5' },
@@ -168,7 +172,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     /twice/,
   ],
   [
-    'a link in the place of a file',
+    'a symlink that replaces a file',
     [
       { path: 'c/last', content: 'x' },
       { path: 'c/last', type: '2', target: '.' },
@@ -185,7 +189,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     [{ path: 'c/link', type: '1', target: '/etc/passwd' }],
     /hard link points outside/,
   ],
-  ['a hard link to what is not there', [{ path: 'c/link', type: '1', target: 'c/nothing' }], /not copied/],
+  ['a hard link to a missing file', [{ path: 'c/link', type: '1', target: 'c/nothing' }], /not copied/],
   [
     'a hard link through a link',
     [
@@ -199,7 +203,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
   ['a pipe', [{ path: 'c/pipe', type: '6' }], /pipe/],
   ['an unknown type', [{ path: 'c/what', type: 'Z', content: 'x' }], /special files/],
   [
-    'a file twice',
+    'a duplicate file',
     [
       { path: 'c/file', content: '1' },
       { path: 'c/file', content: '2' },
@@ -215,44 +219,40 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     /is a file/,
   ],
   [
-    'an entry bigger than announced',
+    'an entry larger than its declared size',
     [{ path: 'c/big', content: 'x'.repeat(3000), size: 10 }],
     /larger than its tar header/,
   ],
   [
-    'an entry bigger than its PAX header says',
+    'an entry larger than its PAX size',
     [{ path: 'c/big', content: 'x'.repeat(3000), before: pax('size', '10') }],
     /larger than its tar header/,
   ],
-  ['a size that is no number', [{ path: 'c/x', before: pax('size', '-1') }], /invalid size/],
+  ['an invalid size', [{ path: 'c/x', before: pax('size', '-1') }], /invalid size/],
   [
-    'a long name beyond all measure',
+    'an oversized long name header',
     [{ path: 'c/x', before: announcement('L', Buffer.alloc(100_000, 'a')) }],
     /too large \(100000 bytes/,
   ],
   [
-    'a PAX header beyond all measure',
+    'an oversized PAX header',
     [{ path: 'c/x', before: announcement('x', Buffer.alloc(2_000_000, 'a')) }],
     /too large \(2000000 bytes/,
   ],
   [
-    'a PAX header that is none',
+    'a malformed PAX header',
     [{ path: 'c/x', before: announcement('x', Buffer.from('99 path=c/y')) }],
     /corrupt/,
   ],
-  ['a name longer than systems take', [{ path: `c/${'n'.repeat(300)}`, content: 'x' }], /too long/],
-  ['a path longer than systems take', [{ path: `c/${'n/'.repeat(3000)}x`, content: 'x' }], /too long/],
+  ['a name longer than NAME_MAX', [{ path: `c/${'n'.repeat(300)}`, content: 'x' }], /too long/],
+  ['a path longer than PATH_MAX', [{ path: `c/${'n/'.repeat(3000)}x`, content: 'x' }], /too long/],
   [
-    'a name that is no UTF-8',
+    'a name with invalid UTF-8',
     [{ path: 'c/x', before: announcement('L', Buffer.from('632fff00', 'hex')) }],
     /not valid UTF-8/,
   ],
-  ['a sparse file of GNU', [{ path: 'c/sparse', type: 'S', content: 'x' }], /Sparse/],
-  [
-    'a sparse file of PAX',
-    [{ path: 'c/sparse', content: 'x', before: pax('GNU.sparse.major', '1') }],
-    /Sparse/,
-  ],
+  ['a GNU sparse file', [{ path: 'c/sparse', type: 'S', content: 'x' }], /Sparse/],
+  ['a PAX sparse file', [{ path: 'c/sparse', content: 'x', before: pax('GNU.sparse.major', '1') }], /Sparse/],
   [
     'two names that differ in case',
     [{ path: 'c/LAST', content: 'x' }],
@@ -266,20 +266,20 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     { isCaseBlind: true },
   ],
   [
-    'two spellings of an accent',
+    'two names that differ in Unicode normalization',
     [{ path: 'c/e\u0301' }, { path: 'c/\u00e9' }],
     /conflicts with/,
     { isCaseBlind: true },
   ],
-  ['a name that Windows keeps', [{ path: 'c/aux.c', content: 'x' }], /reserved name/, { isWindows: true }],
-  ['a stream beside a file of Windows', [{ path: 'c/a:b', content: 'x' }], /characters/, { isWindows: true }],
+  ['a reserved Windows name', [{ path: 'c/aux.c', content: 'x' }], /reserved name/, { isWindows: true }],
+  ['an NTFS alternate data stream', [{ path: 'c/a:b', content: 'x' }], /characters/, { isWindows: true }],
   [
     'a backslash on Windows',
     [{ path: 'c/..\\..\\outside', content: 'x' }],
     /characters/,
     { isWindows: true },
   ],
-  ['a drive of Windows', [{ path: 'C:/outside', content: 'x' }], /absolute/, { isWindows: true }],
+  ['a Windows drive letter', [{ path: 'C:/outside', content: 'x' }], /absolute/, { isWindows: true }],
   [
     'a dot at the end on Windows',
     [{ path: 'c/file.', content: 'x' }],
@@ -287,14 +287,14 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     { isWindows: true },
   ],
   [
-    'a link with a drive of Windows',
+    'a symlink to a Windows drive',
     [{ path: 'c/link', type: '2', target: 'C:\\x' }],
     /symlink points outside/,
     { isWindows: true },
   ],
 ]
 
-describe('what leads out, or is no file, is refused by name, and the rest goes on', () => {
+describe('skips unsafe entries and extracts the rest', () => {
   it.each(hostile)('%s', async (_, entries, why, rules = {}) => {
     // If the malicious entry uses the same name, the valid one is skipped instead.
     const refused = await unpack([top, ...entries, last], { ...linux, ...rules })
@@ -311,7 +311,7 @@ describe('what leads out, or is no file, is refused by name, and the rest goes o
 })
 
 it.skipIf(process.platform === 'win32')(
-  'files, folders, links and hard links come with their rights, time and content',
+  'extracts files, folders and links with their modes, times and content',
   async () => {
     const refused = await unpack(
       [
@@ -342,7 +342,7 @@ it.skipIf(process.platform === 'win32')(
   },
 )
 
-it('an archive that is cut off is an error, and the file it was in is gone', async () => {
+it('throws on a truncated archive and removes the partial file', async () => {
   const unpacking = new Unpacking({
     copy,
     top: '',
@@ -365,7 +365,7 @@ it('an archive that is cut off is an error, and the file it was in is gone', asy
   expect(readdirSync(copy)).toEqual([])
 })
 
-it('long runs of zeros take no room on the disk', async () => {
+it('writes long runs of zeros as sparse files', async () => {
   const size = 8_000_000
   await unpack([top, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linux, 64 * 1024)
   const found = statSync(path.join(copy, 'sparse'))

@@ -21,7 +21,7 @@ const app = (name: string, component?: string) => ({
   ...(component === undefined ? {} : { 'app.kubernetes.io/component': component }),
 })
 
-describe('a Prometheus is recognised', () => {
+describe('detectEndpoint', () => {
   test.each([
     [
       service('prometheus-operated', [{ name: 'web', port: 9090 }]),
@@ -73,7 +73,7 @@ describe('a Prometheus is recognised', () => {
       'Mimir',
       'http:mimir-nginx:80',
     ],
-  ])('%o', (object, product, id) => {
+  ])('detects %o', (object, product, id) => {
     const found = recognised(object)
     expect(found?.product).toBe(product)
     expect(found && idOf(found)).toBe(`monitoring/${id}`)
@@ -87,9 +87,9 @@ describe('a Prometheus is recognised', () => {
     service('prometheus', [{ name: 'web', port: 9090, protocol: 'UDP' }]),
     {},
     { metadata: null, spec: 'x' },
-  ])('and nothing else is: %o', object => expect(recognised(object)).toBeNull())
+  ])('ignores %o', object => expect(recognised(object)).toBeNull())
 
-  test('what sees several servers comes before one of them', () => {
+  test('prefers aggregators to single servers', () => {
     const found = [
       recognised(service('prometheus-operated', [{ name: 'web', port: 9090 }])),
       recognised(service('thanos-query', [{ name: 'http', port: 10902 }], app('thanos', 'query'))),
@@ -105,7 +105,7 @@ describe('queries', () => {
     name,
   })
 
-  test('name a pod, the pods of a workload by the form of their names, and a node in every label', () => {
+  test('match Pods by name, workloads by pattern and nodes by any known label', () => {
     expect(queriesOf(ref('pods', 'web-1'), '1h')?.cpu).toContain('pod="web-1"')
     expect(queriesOf(ref('statefulsets', 'db', 'apps'), '1h')?.memory).toContain('pod=~"db-[0-9]+"')
     expect(queriesOf(ref('deployments', 'a.b', 'apps'), '1h')?.memory).toContain('pod=~"a\\\\.b-')
@@ -114,13 +114,13 @@ describe('queries', () => {
     expect(queriesOf(ref('configmaps', 'x'), '1h')).toBeNull()
   })
 
-  test('cannot be left by a name', () => {
+  test('escape names to prevent injection', () => {
     expect(queriesOf(ref('pods', 'a"} or vector(1) #\\'), '1h')?.cpu).toContain(
       'pod="a\\"} or vector(1) #\\\\"',
     )
   })
 
-  test('ask for some 240 points, whatever the range', () => {
+  test('use 240 steps for every range', () => {
     for (const range of ['1h', '6h', '24h', '7d'] as const) {
       const { start, end, step } = timesOf(range, Date.parse('2026-12-01T10:00:07Z'))
       expect((end - start) / step).toBe(240)
@@ -129,10 +129,10 @@ describe('queries', () => {
   })
 })
 
-describe('an answer', () => {
+describe('responses', () => {
   const answer = (result: unknown) => ({ status: 'success', data: { resultType: 'matrix', result } })
 
-  test('is read by the label of its lines, without what is no number', () => {
+  test('groups series by label and skips invalid points', () => {
     const { lines } = readMatrix(
       answer([{ metric: { container: 'web' }, values: [[10, '0.5'], [25, 'NaN'], [40.2, '1'], 'x', [1]] }]),
       'container',
@@ -148,17 +148,17 @@ describe('an answer', () => {
     'x',
     { status: 'error', error: 'parse error' },
     { status: 'success', data: { resultType: 'vector' } },
-  ])('that is no range of values is an error: %o', value =>
+  ])('rejects the non-matrix response %o', value =>
     expect(() => readMatrix(value, '')).toThrow(/did not return a range query result/),
   )
 
-  test('that is no JSON is an error of the server, which does not quote it', async () => {
+  test('rejects invalid JSON without quoting it', async () => {
     const body = (async function* () {
       yield Buffer.from('upstream is asleep')
     })()
     const api = { session: { request: async () => ({ body }) } } as unknown as ApiClient
     const known = recognised(service('prometheus-operated', [{ name: 'web', port: 9090 }]))
-    if (known === null) throw new Error('it is a Prometheus')
+    if (known === null) throw new Error('expected the Service to be detected')
     const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web' }
     const { signal } = new AbortController()
     await expect(
@@ -169,7 +169,7 @@ describe('an answer', () => {
   })
 })
 
-test('a search that a mistake of ours ended says so', async () => {
+test('reports an internal error during the search', async () => {
   const thrown = vi.fn<(error: unknown) => void>()
   const others = process.listeners('unhandledRejection')
   process.removeAllListeners('unhandledRejection')

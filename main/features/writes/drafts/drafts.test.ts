@@ -30,7 +30,7 @@ const openIn = async (drafts: Drafts, text: string) =>
 const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
 const idsOnDisk = () => new Set(readdirSync(folder).map(name => name.slice(0, 36)))
 
-it('cleared drafts are gone from memory and disk, those whose run is under way stay', async () => {
+it('clears drafts from memory and disk, except those being applied', async () => {
   const earlier = begin()
   const restored = await openIn(earlier, 'a: 1')
   await earlier.close()
@@ -57,7 +57,7 @@ it('cleared drafts are gone from memory and disk, those whose run is under way s
   expect(readdirSync(folder)).toEqual([])
 })
 
-it('a text that is being saved while drafts are cleared does not come back', async () => {
+it('does not restore a cleared draft through a concurrent save', async () => {
   const drafts = begin()
   const id = await openIn(drafts, 'a: 1')
   const saving = drafts.save(id, 'a: 2').catch(() => null)
@@ -66,7 +66,7 @@ it('a text that is being saved while drafts are cleared does not come back', asy
   expect(readdirSync(folder)).toEqual([])
 })
 
-it('what is no whole draft is deleted too, and what another process sent is not', async () => {
+it('deletes partial files but keeps drafts sent by another process', async () => {
   const drafts = begin()
   await openIn(drafts, 'a: 1')
   const other = begin()
@@ -78,21 +78,21 @@ it('what is no whole draft is deleted too, and what another process sent is not'
   expect(idsOnDisk()).toEqual(new Set([sentElsewhere]))
 })
 
-it('without a folder there is nothing to clear, and a disk that refuses says so', async () => {
+it('ignores a missing folder when clearing, but reports disk errors', async () => {
   const drafts = begin()
   await drafts.clear()
   writeFileSync(folder, 'a file where the folder should be')
   await expect(drafts.clear()).rejects.toThrow('ENOTDIR')
 })
 
-it('a text that was opened with a Secret stays in memory when that is taken out: the draft remembers it', async () => {
+it('keeps a draft opened with a Secret off disk after the Secret is removed', async () => {
   const drafts = begin()
   const plain = await openIn(drafts, 'a: 1')
   await drafts.save(await openIn(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
   expect(idsOnDisk()).toEqual(new Set([plain]))
 })
 
-it('a disk that refuses keeps no draft from being sent, and has all of it once it takes it again', async () => {
+it('allows sending despite disk errors and saves everything after recovery', async () => {
   const drafts = begin()
   const id = await openIn(drafts, 'a: 1')
   rmSync(folder, { recursive: true })

@@ -13,7 +13,7 @@ it.each([
   'kind: &kind Secret',
   'kind: >-\n  Secret',
   'stringData: { a: b }',
-])('a text that could hold a Secret stays in memory: %s', text => {
+])('detects a possible Secret in %s', text => {
   expect(signsOfSecrets(text)).not.toEqual([])
 })
 
@@ -22,6 +22,6 @@ it.each([
   'env: [{ valueFrom: { secretKeyRef: { name: a } } }]',
   'description: Secret that holds the key, or the name of a Secret',
   'run: "printf \\x1b[0m"',
-])('others are kept: %s', text => {
+])('ignores %s', text => {
   expect(signsOfSecrets(text)).toEqual([])
 })

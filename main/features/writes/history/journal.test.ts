@@ -27,7 +27,7 @@ const fail = (error: unknown): void => {
 }
 const asked = { search: '', context: '', from: 0, count: 10 }
 
-it('entries are found by their words and their context, newest first, by a later run of the program too', async () => {
+it('searches by text and context, newest first, including after a restart', async () => {
   const journal = new Journal(folder, fail)
   for (const name of ['one', 'two', 'three']) journal.add(entry(`scale Deployment ${name}`))
   journal.add(entry('delete Pod x', 'other'))
@@ -43,7 +43,7 @@ it('entries are found by their words and their context, newest first, by a later
   }
 })
 
-it('a line that was cut off is passed over, and only the owner may read the file', async () => {
+it('skips a truncated line and keeps the file private', async () => {
   const journal = new Journal(folder, fail)
   const id = journal.add(entry('a'))
   const file = join(folder, 'journal.jsonl')
@@ -57,7 +57,7 @@ it('a line that was cut off is passed over, and only the owner may read the file
   expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
 })
 
-it('a cleared journal has forgotten all, in memory and in both files, and goes on', async () => {
+it('clears memory and both files, then accepts new entries', async () => {
   const earlier = new Journal(folder, fail)
   const old = earlier.add(entry('of an earlier run'))
   const file = join(folder, 'journal.jsonl')

@@ -20,19 +20,19 @@ it.each([
   ['.metadata.finalizers[="x"]', 'metadata.finalizers[="x"]', 'x'],
   ['.spec.containers[1].name', 'spec.containers[1].name', 'a"b'],
   ['.spec.unknown.field', 'spec.unknown.field', undefined],
-])('a path as servers write it is read by what the object has: %s', (text, words, value) => {
+])('parses the server path %s', (text, words, value) => {
   const path = parseServerPath(text, [object])
   expect(formatPath(path)).toBe(words)
   expect(valueAt(object, path)).toBe(value)
 })
 
-it('a value is put at its place, with what is missing on the way', () => {
+it('withValue creates missing parents', () => {
   const path = parseServerPath('.spec.list[name="new"].deep.er', [])
   const made = { ...object, spec: { ...object.spec, list: [{ name: 'new', deep: { er: 1 } }] } }
   expect(withValue(object, path, 1)).toEqual(made)
 })
 
-it('a value is taken away with what it leaves empty, and the object itself stays as it is', () => {
+it('withoutValue removes empty parents and does not mutate its input', () => {
   const before = structuredClone(object)
   const path = parseServerPath('.spec.containers[name="web"].ports[containerPort=80,protocol="TCP"]', [
     object,

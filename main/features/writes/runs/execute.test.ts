@@ -31,13 +31,13 @@ async function carriedOut(phases: StepPhase[]): Promise<readonly StepPhase[]> {
   return phases
 }
 
-it('what was refused beforehand holds back what needs it, and only that', async () => {
+it('fails only the dependents of a failed step', async () => {
   expect(await carriedOut(['failed', 'waiting', 'waiting', 'waiting'])).toEqual([
     ...(['failed', 'failed', 'failed', 'done'] as const),
   ])
 })
 
-it('what was left out or done before holds nothing back, and what is tried again is sent', async () => {
+it('runs steps whose prerequisites were skipped or succeed', async () => {
   expect(await carriedOut(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
     ...(['skipped', 'done', 'done', 'done'] as const),
   ])

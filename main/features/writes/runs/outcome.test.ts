@@ -16,19 +16,37 @@ const pod = (resourceVersion: string, more: object = {}, uid = 'u'): KubeObject 
 const by = (manager: string, time: string) => ({ managedFields: [{ manager, operation: 'Update', time }] })
 
 it.each([
-  ['an object that is as it was', request(), pod('1'), pod('1'), 'notDone'],
-  ['an entry of ours that is newer', request(), pod('1', by('me', '1')), pod('2', by('me', '2')), 'done'],
-  ['an entry of another', request(), pod('1', by('other', '1')), pod('2', by('other', '2')), 'unknown'],
-  ['a change that nobody signed', request(), pod('1'), pod('2'), 'unknown'],
-  ['an object that was made anew', request(), pod('1'), pod('2', {}, 'v'), 'unknown'],
-  ['an object that is gone', request(), pod('1'), null, 'unknown'],
-  ['no object where one was to be made', request({ method: 'POST' }), null, null, 'notDone'],
-  ['one that we made', request({ method: 'POST' }), null, pod('1', by('me', '1')), 'done'],
-  ['one that another made', request({ method: 'POST' }), null, pod('1', by('other', '1')), 'notDone'],
-  ['a deletion of what is gone', request({ method: 'DELETE' }), pod('1'), null, 'done'],
-  ['a deletion of what is there', request({ method: 'DELETE' }), pod('1'), pod('1'), 'notDone'],
+  ['an unchanged object', request(), pod('1'), pod('1'), 'notDone'],
+  ['a newer entry by the same manager', request(), pod('1', by('me', '1')), pod('2', by('me', '2')), 'done'],
   [
-    'a deletion that began',
+    'a newer entry by another manager',
+    request(),
+    pod('1', by('other', '1')),
+    pod('2', by('other', '2')),
+    'unknown',
+  ],
+  ['a change without managedFields', request(), pod('1'), pod('2'), 'unknown'],
+  ['a recreated object', request(), pod('1'), pod('2', {}, 'v'), 'unknown'],
+  ['a deleted object', request(), pod('1'), null, 'unknown'],
+  ['a create with no resulting object', request({ method: 'POST' }), null, null, 'notDone'],
+  [
+    'an object created by the same manager',
+    request({ method: 'POST' }),
+    null,
+    pod('1', by('me', '1')),
+    'done',
+  ],
+  [
+    'an object created by another manager',
+    request({ method: 'POST' }),
+    null,
+    pod('1', by('other', '1')),
+    'notDone',
+  ],
+  ['a completed deletion', request({ method: 'DELETE' }), pod('1'), null, 'done'],
+  ['a deletion that had no effect', request({ method: 'DELETE' }), pod('1'), pod('1'), 'notDone'],
+  [
+    'a deletion in progress',
     request({ method: 'DELETE' }),
     pod('1'),
     pod('2', { deletionTimestamp: 't' }),
@@ -41,11 +59,11 @@ it.each([
     null,
     'done',
   ],
-] as const)('%s', (_what, asked, before, now, state) => {
+] as const)('infers the outcome for %s', (_what, asked, before, now, state) => {
   expect(outcomeOf(asked, before, now, []).state).toBe(state)
 })
 
-it('what the server refused, or what never left, needs no finding out', () => {
+it('treats rejected and unsent requests as not applied', () => {
   const message = 'm'
   expect(mayBeDone({ kind: 'unreachable', message, reason: 'ECONNREFUSED' })).toBe(false)
   expect(mayBeDone({ kind: 'unreachable', message, reason: 'ECONNRESET' })).toBe(true)
@@ -59,18 +77,14 @@ it.each([
   ['new', 'old', 'notDone'],
   ['new', 'of a third', 'unknown'],
   [undefined, undefined, 'done'],
-] as const)(
-  'where managers tell nothing the values do: %s is wanted, %s is there',
-  (wanted, there, state) => {
-    const path = ['metadata', 'labels', 'a']
-    const labelled = (version: string, a?: string) =>
-      pod(version, { ...by('me', '1'), labels: { a, version } })
-    const before = labelled('1', 'old')
-    const marks = [{ path, before: digestAt(before, path), after: digestAt(labelled('1', wanted), path) }]
-    expect(outcomeOf(request(), before, labelled('3', there), marks).state).toBe(state)
-    // A different write by the same manager does not confirm this one.
-    expect(
-      outcomeOf(request(), before, pod('3', { ...by('me', '2'), labels: { a: 'old' } }), marks).state,
-    ).toBe('notDone')
-  },
-)
+] as const)('falls back to field values: desired %s, actual %s', (wanted, there, state) => {
+  const path = ['metadata', 'labels', 'a']
+  const labelled = (version: string, a?: string) => pod(version, { ...by('me', '1'), labels: { a, version } })
+  const before = labelled('1', 'old')
+  const marks = [{ path, before: digestAt(before, path), after: digestAt(labelled('1', wanted), path) }]
+  expect(outcomeOf(request(), before, labelled('3', there), marks).state).toBe(state)
+  // A different write by the same manager does not confirm this one.
+  expect(
+    outcomeOf(request(), before, pod('3', { ...by('me', '2'), labels: { a: 'old' } }), marks).state,
+  ).toBe('notDone')
+})

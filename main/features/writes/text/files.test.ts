@@ -24,7 +24,7 @@ async function opened(...contents: readonly (string | Buffer)[]): Promise<string
 const plain = 'apiVersion: v1\nkind: A\nnote: |+\n  é\n'
 const object = { apiVersion: 'v1', kind: 'A', note: 'é\n' }
 
-test('a file means the same whatever file goes before or after it', async () => {
+test('parses each file the same regardless of its neighbors', async () => {
   const forms = [
     plain,
     plain.trimEnd(),
@@ -40,18 +40,18 @@ test('a file means the same whatever file goes before or after it', async () => 
   expect(values).toEqual(files.map(() => object))
 })
 
-test('a quote that is left open is told in its own file, and opened to be mended where that is alone', async () => {
+test('reports an unclosed quote in its own file, but opens that file alone', async () => {
   const open = `${plain}a: "b`
   expect(await opened(open)).toBe(open)
   await expect(opened(plain, open, `${plain}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
 })
 
-test('bytes of another encoding are refused at their place, never written as something else', async () => {
+test('reports the position of invalid UTF-8', async () => {
   const { problems } = readDocuments(await opened(Buffer.from(plain, 'latin1')))
   expect(problems).toMatchObject([{ severity: 'error', line: 4, column: 3 }])
 })
 
-test('what is too large is not read to its end', async () => {
+test('stops reading at the size limit', async () => {
   const path = join(folder, 'huge.yaml')
   await writeFile(path, '')
   // A sparse file that is too large for one buffer.
@@ -61,15 +61,18 @@ test('what is too large is not read to its end', async () => {
   })
 })
 
-test.skipIf(process.platform === 'win32')('links to files are read; what is not read says so', async () => {
-  await writeFile(join(folder, 'target'), plain)
-  for (const [name, target] of Object.entries({ a: 'target', b: 'nowhere', c: '/dev/zero' }))
-    await symlink(target, join(folder, `${name}.yaml`))
-  execFileSync('mkfifo', [join(folder, 'd.yaml')])
-  expect(await readManifests([folder], {})).toMatchObject([
-    { text: plain },
-    ...[/No such file/, /Not a regular file/, /Not a regular file/].map(why => ({
-      unread: expect.stringMatching(why),
-    })),
-  ])
-})
+test.skipIf(process.platform === 'win32')(
+  'follows symlinks to files and reports unreadable entries',
+  async () => {
+    await writeFile(join(folder, 'target'), plain)
+    for (const [name, target] of Object.entries({ a: 'target', b: 'nowhere', c: '/dev/zero' }))
+      await symlink(target, join(folder, `${name}.yaml`))
+    execFileSync('mkfifo', [join(folder, 'd.yaml')])
+    expect(await readManifests([folder], {})).toMatchObject([
+      { text: plain },
+      ...[/No such file/, /Not a regular file/, /Not a regular file/].map(why => ({
+        unread: expect.stringMatching(why),
+      })),
+    ])
+  },
+)

@@ -36,10 +36,10 @@ const ownedBy = ({ apiVersion, kind, metadata }: KubeObject, more: object = {}) 
 })
 const gone = (name: string) => () => find(core('configmaps'), name)
 
-describe('what belongs to an object that is deleted', () => {
+describe('garbage collection', () => {
   const maps = `${shop}/configmaps`
 
-  it('goes after it in the background', async () => {
+  it('deletes dependents after the owner with background propagation', async () => {
     const owner = await made(maps, configMap('back-owner'))
     await made(maps, configMap('back-child', ownedBy(owner)))
     await cluster.send('DELETE', `${maps}/back-owner`)
@@ -47,7 +47,7 @@ describe('what belongs to an object that is deleted', () => {
     await expect.poll(gone('back-child'), slow).toBeNull()
   })
 
-  it('goes before it in the foreground', async () => {
+  it('deletes dependents before the owner with foreground propagation', async () => {
     const owner = await made(maps, configMap('front-owner'))
     const child = { ...ownedBy(owner, { blockOwnerDeletion: true }), finalizers: ['example.com/wait'] }
     await made(maps, configMap('front-child', child))
@@ -60,7 +60,7 @@ describe('what belongs to an object that is deleted', () => {
     await expect.poll(gone('front-owner'), slow).toBeNull()
   })
 
-  it('stays, and belongs to nobody, where it is orphaned', async () => {
+  it('keeps orphaned dependents and removes their owner references', async () => {
     const owner = await made(maps, configMap('left-owner'))
     await made(maps, configMap('left-child', ownedBy(owner)))
     await cluster.send('DELETE', `${maps}/left-owner`, { propagationPolicy: 'Orphan' })
@@ -69,8 +69,8 @@ describe('what belongs to an object that is deleted', () => {
   })
 })
 
-describe('a namespace', () => {
-  it('is furnished, and goes with what is in it; what holds it up is in its conditions', async () => {
+describe('namespace controller', () => {
+  it('creates default objects, deletes content and reports what blocks deletion', async () => {
     // The sample's namespace webhook has an expired certificate, which blocks new namespaces.
     const hooks = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
     for (const { metadata } of cluster.store
@@ -99,7 +99,7 @@ describe('a namespace', () => {
   })
 })
 
-describe('a definition', () => {
+describe('CRD controller', () => {
   const kind = { kind: 'Lamp', plural: 'lamps', singular: 'lamp' }
   const schema = {
     openAPIV3Schema: {
@@ -116,7 +116,7 @@ describe('a definition', () => {
       versions: [{ name: 'v1', served: true, storage: true, schema }],
     },
   }
-  it('makes a kind that is served, and takes it away with its objects', async () => {
+  it('serves the kind until the CRD is deleted', async () => {
     const lamps = '/apis/light.example/v1/namespaces/shop/lamps'
     expect((await cluster.send('GET', '/apis/light.example/v1')).status).toBe(404)
     await made(definitions, definition)
@@ -145,8 +145,8 @@ describe('a definition', () => {
   })
 })
 
-describe('workloads, simulated', () => {
-  it('a deployment is scaled, and its pods get ready on nodes that take them', async () => {
+describe('workload controllers', () => {
+  it('scales a Deployment onto schedulable nodes', async () => {
     await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: true } }, merge)
     const before = new Set(podsOf('web').map(({ metadata }) => metadata.name))
     const scale = await cluster.send(
@@ -174,7 +174,7 @@ describe('workloads, simulated', () => {
     await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: null } }, merge)
   })
 
-  it('a restart replaces every pod, and a rollback finds the replica set that was there', async () => {
+  it('replaces all Pods on restart and reuses the old ReplicaSet on rollback', async () => {
     // Use kube-system, where the sample's sidecar injector does not annotate templates.
     const name = 'coredns'
     const deployment = () => find(ofApps('deployments'), name, 'kube-system')
@@ -202,7 +202,7 @@ describe('workloads, simulated', () => {
     expect(sets()).toBe(count + 1)
   }, 120_000)
 
-  it('a pod that is deleted comes again under another name', async () => {
+  it('replaces a deleted Pod', async () => {
     await expect.poll(() => readyPods('web'), { timeout: 60_000 }).toBe(6)
     const [pod] = podsOf('web')
     const answer = await cluster.send('DELETE', `${shop}/pods/${pod?.metadata.name}`)
@@ -211,7 +211,7 @@ describe('workloads, simulated', () => {
     await expect.poll(() => readyPods('web'), slow).toBe(6)
   }, 90_000)
 
-  it('a stateful set grows and shrinks at its end', async () => {
+  it('scales a StatefulSet at the highest ordinal', async () => {
     const [set] = cluster.store.collection(ofApps('statefulsets')).list('shop')
     const name = set?.metadata.name ?? ''
     const replicas = Number(at(set, 'spec', 'replicas'))
@@ -223,7 +223,7 @@ describe('workloads, simulated', () => {
     await expect.poll(last, slow).toBeNull()
   })
 
-  it('a job runs its pod to its end, and none while it is suspended', async () => {
+  it('runs a Job to completion unless it is suspended', async () => {
     const job = (name: string, more: object) => ({
       apiVersion: 'batch/v1',
       kind: 'Job',
@@ -262,13 +262,13 @@ describe('workloads, simulated', () => {
     expect(kept.length).toBe(1)
   }, 90_000)
 
-  it('workloads that nobody wrote stay as they were made', () => {
+  it('ignores workloads that no client has modified', () => {
     const crashing = podsOf('fraud-scorer', 'payments')
     expect(crashing.every(pod => pod.metadata.deletionTimestamp === undefined)).toBe(true)
   })
 })
 
-it('a claim stays while a pod uses it, and takes its volume with it when it goes', async () => {
+it('protects a PVC that is in use, then deletes it with its volume', async () => {
   const claim = () => find(core('persistentvolumeclaims'), 'data-ledger-0', 'payments')
   const volume = text(at(claim(), 'spec', 'volumeName'))
   await cluster.send('DELETE', '/api/v1/namespaces/payments/persistentvolumeclaims/data-ledger-0')

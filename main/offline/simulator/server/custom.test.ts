@@ -33,8 +33,8 @@ const definition: KubeObject = {
   },
 }
 
-describe('custom kinds', () => {
-  it('are served, discovered and printed as soon as they are defined, and gone with their definition', async () => {
+describe('custom resources', () => {
+  it('are served, discovered and printed while their CRD exists', async () => {
     const discoveryForm = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
     const before = await ask(test.socket, '/apis', { headers: { accept: discoveryForm } })
     test.store.put(definitions, definition)
@@ -85,7 +85,7 @@ describe('custom kinds', () => {
 })
 
 describe('discovery and OpenAPI', () => {
-  it('answer 304 to the tag they gave', async () => {
+  it('return 304 for a matching ETag', async () => {
     for (const [path, accept] of [
       ['/apis', 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'],
       ['/openapi/v3/apis/apps/v1', 'application/json'],
@@ -98,7 +98,7 @@ describe('discovery and OpenAPI', () => {
     }
   })
 
-  it('list a document for every group-version, compressed when asked, without descriptions', async () => {
+  it('serve a gzipped document without descriptions for every group-version', async () => {
     const { paths } = await askJson<{
       readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>
     }>(test.socket, '/openapi/v3')
@@ -112,7 +112,7 @@ describe('discovery and OpenAPI', () => {
     expect(text).not.toMatch(/"description":"/)
   })
 
-  it('say the version of the server that the schemas are from', async () => {
+  it('report the version of the bundled schemas', async () => {
     expect(await askJson(test.socket, '/version')).toMatchObject({
       gitVersion: expect.stringMatching(/^v1\.36\.\d+-snapshot$/),
     })

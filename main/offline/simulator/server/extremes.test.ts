@@ -5,7 +5,7 @@ const cluster = writableCluster()
 const labels = { app: 'many', team: 'many' }
 const huge = 2_000_000_000
 
-it('a grace or a lifetime beyond all calendars is taken, and no fault of the server', async () => {
+it('accepts huge grace periods and token lifetimes', async () => {
   const pods = cluster.store
     .collection({ group: '', resource: 'pods' })
     .list('shop')
@@ -24,7 +24,7 @@ it('a grace or a lifetime beyond all calendars is taken, and no fault of the ser
 })
 
 it.each(['replicasets', 'statefulsets'])(
-  '%s get no more pods than memory bears',
+  'caps the number of Pods for %s',
   async resource => {
     const made = await cluster.send('POST', `${apps}/shop/${resource}`, {
       apiVersion: 'apps/v1',

@@ -6,7 +6,7 @@ import { type List, namesOf, pod, pods, serverForEachTest } from './underTest.ts
 const test = serverForEachTest()
 
 describe('lists', () => {
-  it('leave out what they say once for all: apiVersion and kind of built-in items', async () => {
+  it('omit apiVersion and kind from built-in items', async () => {
     const list = await askJson<List>(test.socket, '/api/v1/pods')
     expect(list).toMatchObject({ kind: 'PodList', apiVersion: 'v1', metadata: { resourceVersion: '103' } })
     expect(list.items[0]).not.toHaveProperty('kind')
@@ -14,7 +14,7 @@ describe('lists', () => {
     expect(namesOf(await askJson<List>(test.socket, '/api/v1/namespaces/b/pods'))).toEqual(['three'])
   })
 
-  it('go on, page by page, at the version of the first page', async () => {
+  it('paginate at the resource version of the first page', async () => {
     const first = await askJson<List>(test.socket, '/api/v1/pods?limit=1')
     expect([namesOf(first), first.metadata.remainingItemCount]).toEqual([['one'], 2])
     test.store.put(pods, pod('added'))
@@ -31,7 +31,7 @@ describe('lists', () => {
     expect(third.metadata).toEqual({ resourceVersion: first.metadata.resourceVersion })
   })
 
-  it('answer 410 to a token that is too old, with one that goes on at today’s version', async () => {
+  it('return 410 with a new token when the continue token has expired', async () => {
     const first = await askJson<List>(test.socket, '/api/v1/pods?limit=1')
     test.store.put(pods, pod('zoo', 'z'))
     test.store.compact()
@@ -45,7 +45,7 @@ describe('lists', () => {
     expect(namesOf(rest)).toEqual(['two', 'three', 'zoo'])
   })
 
-  it('count the rest only where no selector hides it', async () => {
+  it('omit remainingItemCount when a selector is set', async () => {
     test.store.put(pods, pod('four', 'a', {}, { app: 'x' }))
     test.store.put(pods, pod('five', 'a', {}, { app: 'x' }))
     const page = await askJson<List>(test.socket, '/api/v1/pods?limit=1&labelSelector=app%3Dx')
@@ -53,7 +53,7 @@ describe('lists', () => {
     expect(page.metadata.remainingItemCount).toBeUndefined()
   })
 
-  it('show an exact version while the history reaches back, and 410 after that', async () => {
+  it('serve an exact resource version, or 410 if it is too old', async () => {
     const { version } = test.store
     test.store.put(pods, pod('later'))
     const exact = await askJson<List>(
@@ -65,7 +65,7 @@ describe('lists', () => {
     expect(old.status).toBe(410)
   })
 
-  it('come as metadata, and as tables with objects, their metadata, or none', async () => {
+  it('support metadata-only and Table responses with includeObject', async () => {
     const metadata = await askJson<List>(test.socket, '/api/v1/pods?limit=1', {
       accept: 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io',
     })
@@ -85,7 +85,7 @@ describe('lists', () => {
     }
   })
 
-  it('are compressed when large and asked for, and whole either way', async () => {
+  it('are gzipped if they are large and the client accepts gzip', async () => {
     for (let index = 0; index < 2000; index++)
       test.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(100) }))
     const plain = await ask(test.socket, '/api/v1/namespaces/many/pods')
@@ -105,7 +105,7 @@ describe('lists', () => {
     ).toBeUndefined()
   })
 
-  it('stop being written when the receiver goes away', async () => {
+  it('stop streaming when the client disconnects', async () => {
     for (let index = 0; index < 5000; index++)
       test.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(500) }))
     const watch = openWatch(test.socket, '/api/v1/pods')
@@ -133,7 +133,7 @@ describe('selectors', () => {
     expect(namesOf(list)).toEqual(expected)
   })
 
-  it('reach into events by what they are about', async () => {
+  it('filter Events by involved object, reason, type and source', async () => {
     const event = (name: string, about: string, reason: string): KubeObject => ({
       apiVersion: 'v1',
       kind: 'Event',

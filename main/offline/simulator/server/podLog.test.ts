@@ -80,7 +80,7 @@ it.each([
   expect([status, (JSON.parse(text) as { message: string }).message]).toEqual([code, message])
 })
 
-it('hands on what is asked for; a time counts by the whole second, as servers hand it on', async () => {
+it('passes the log options through and truncates sinceTime to seconds', async () => {
   const query = 'container=app&tailLines=7&timestamps=true&follow=1&sinceTime=2026-01-02T03:04:05.999Z'
   expect((await ask(join(folder, 's'), `/?${query}`)).text).toBe('one\ntwo\n')
   expect(asked).toMatchObject({
@@ -95,6 +95,6 @@ it('hands on what is asked for; a time counts by the whole second, as servers ha
   expect(asked).toMatchObject({ since: now - 60_000, tailLines: null })
 })
 
-it('ends after the bytes that are asked for', async () => {
+it('stops after limitBytes', async () => {
   expect((await ask(join(folder, 's'), '/?container=app&limitBytes=6')).text).toBe('one\ntw')
 })

@@ -4,7 +4,7 @@ import { pods, serverForEachTest } from './underTest.ts'
 
 const test = serverForEachTest()
 
-describe('what is not there', () => {
+describe('invalid requests', () => {
   it.each([
     ['GET', '/api/v1/nothings', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/pods/none', 404, 'NotFound'],
@@ -42,11 +42,11 @@ describe('what is not there', () => {
     '/api/v2/pods',
     '/%E0%A4%A/x',
     '/openapi/v3/apis/no.group/v1',
-  ])('%s is no page', async path => {
+  ])('returns a plain-text 404 for %s', async path => {
     expect(await ask(test.socket, path)).toMatchObject({ status: 404, text: '404 page not found\n' })
   })
 
-  it('refuses writes with a sentence that says why', async () => {
+  it('rejects writes with an explanation', async () => {
     const answer = await ask(test.socket, '/api/v1/namespaces/a/pods/one', { method: 'DELETE' })
     expect(JSON.parse(answer.text)).toMatchObject({
       message: 'this simulated cluster is read-only',
@@ -56,7 +56,7 @@ describe('what is not there', () => {
 })
 
 describe('single objects', () => {
-  it('come whole, as metadata, as a table, and by their status', async () => {
+  it('are served in full, as metadata, as a Table and through /status', async () => {
     const path = '/api/v1/namespaces/a/pods/one'
     expect(await askJson(test.socket, path)).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
     expect(await askJson(test.socket, `${path}/status`)).toMatchObject({
@@ -88,7 +88,7 @@ describe('reviews', () => {
       '/apis/authentication.k8s.io/v1/selfsubjectreviews',
       { status: { userInfo: { username: 'sample-user' } } },
     ],
-  ])('%s is answered', async (path, expected) => {
+  ])('responds to %s', async (path, expected) => {
     const body = JSON.stringify({ kind: 'Review', spec: { resourceAttributes: { verb: 'list' } } })
     const answer = await ask(test.socket, path, { method: 'POST', body })
     expect(answer.status).toBe(201)

@@ -8,7 +8,7 @@ const test = serverForEachTest()
 const initial = 'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
 
 describe('watches', () => {
-  it('send what is there, a bookmark that ends it, then every change, then bookmarks at intervals', async () => {
+  it('send initial objects, an end bookmark, changes and periodic bookmarks', async () => {
     const watch = openWatch(test.socket, `/api/v1/namespaces/a/pods?${initial}`)
     await watch.until(3)
     expect(watch.lines.map(({ type }) => type)).toEqual(['ADDED', 'ADDED', 'BOOKMARK'])
@@ -49,7 +49,7 @@ describe('watches', () => {
     expect((await firstEvent('', tableForm))?.object.rows?.[0]?.cells[0]).toBe('first')
   })
 
-  it('have columns in the first event of a connection alone, be it a bookmark', async () => {
+  it('include columns only in the first event, even if it is a bookmark', async () => {
     for (const [namespace, count] of [
       ['a', 3],
       ['empty', 1],
@@ -80,7 +80,7 @@ describe('watches', () => {
     }
   })
 
-  it('go on after a version, and end with a bare 410 Status when it is too old', async () => {
+  it('resume from a resource version, or end with a 410 Status if it is too old', async () => {
     const { version } = test.store
     test.store.put(pods, pod('four'))
     const since = openWatch(test.socket, `/api/v1/pods?watch=1&resourceVersion=${version}`)
@@ -104,7 +104,7 @@ describe('watches', () => {
     await since.ended
   })
 
-  it('tell objects that enter or leave a selector as added and deleted', async () => {
+  it('send ADDED and DELETED when an object starts or stops matching the selector', async () => {
     const watch = openWatch(test.socket, '/api/v1/pods?watch=1&resourceVersion=103&labelSelector=app%3Dx')
     test.store.put(pods, pod('one', 'a', {}, { app: 'x' }))
     test.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }, { app: 'x' }))
@@ -131,7 +131,7 @@ describe('watches', () => {
     await watch.ended
   })
 
-  it('miss nothing that happens while the initial objects are being sent', async () => {
+  it('deliver changes made while the initial objects are being sent', async () => {
     for (let index = 0; index < 3000; index++) test.store.load(pods, pod(`pod-${index}`, 'many'))
     const watch = openWatch(test.socket, `/api/v1/namespaces/many/pods?${initial}`)
     await watch.until(1)
@@ -145,7 +145,7 @@ describe('watches', () => {
     await watch.ended
   })
 
-  it('end at their time limit and with the server', async () => {
+  it('end on timeout or when the server closes', async () => {
     const timed = openWatch(test.socket, '/api/v1/pods?watch=1&resourceVersion=103&timeoutSeconds=1')
     const open = openWatch(test.socket, `/api/v1/pods?${initial}`)
     await timed.ended

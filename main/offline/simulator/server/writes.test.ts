@@ -7,8 +7,8 @@ const merge = 'application/merge-patch+json'
 const maps = { group: '', resource: 'configmaps' }
 const budgets = '/apis/policy/v1/namespaces/shop/poddisruptionbudgets'
 
-describe('a write', () => {
-  it('is stored, under a version and an identity of its own, and told to those who watch', async () => {
+describe('create and update', () => {
+  it('stores the object with a UID and notifies watchers', async () => {
     const watch = openWatch(
       cluster.socket,
       `${shop}/configmaps?watch=1&resourceVersion=${cluster.store.version}`,
@@ -31,13 +31,13 @@ describe('a write', () => {
     expect(cluster.store.get(maps, 'shop', 'stored')).toBeNull()
   })
 
-  it('that changes nothing leaves the version as it is', async () => {
+  it('keeps the resource version on a no-op update', async () => {
     const made = await cluster.send('POST', `${shop}/configmaps`, configMap('same'))
     const same = await cluster.send('PATCH', `${shop}/configmaps/same`, { data: { a: 'b' } }, merge)
     expect(same.body.metadata.resourceVersion).toBe(made.body.metadata.resourceVersion)
   })
 
-  it('of a version that is not the newest is refused', async () => {
+  it('rejects a stale resource version', async () => {
     const made = await cluster.send('POST', `${shop}/configmaps`, configMap('raced'))
     await cluster.send('PATCH', `${shop}/configmaps/raced`, { data: { x: '1' } }, merge)
     const late = await cluster.send('PUT', `${shop}/configmaps/raced`, { ...made.body, data: { y: '2' } })
@@ -48,18 +48,18 @@ describe('a write', () => {
     expect(cluster.store.get(maps, 'shop', 'raced')?.data).toEqual({ a: 'b', x: '1' })
   })
 
-  it('that would create what has a version is refused', async () => {
+  it('rejects a create that sets resourceVersion', async () => {
     const body = configMap('versioned', { resourceVersion: '7' })
     expect((await cluster.send('POST', `${shop}/configmaps`, body)).status).toBe(500)
   })
 
-  it('with dryRun is answered, and nothing of it is stored', async () => {
+  it('stores nothing on a dry run', async () => {
     const before = cluster.store.version
     await cluster.send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'))
     expect(cluster.store.version).toBe(before)
   })
 
-  it('passes admission: what a policy refuses is not stored', async () => {
+  it('stores nothing when an admission policy denies the request', async () => {
     const image = 'registry.lanternfish.example/shop/web:latest'
     const patch = { spec: { template: { spec: { containers: [{ name: 'web', image }] } } } }
     const type = 'application/strategic-merge-patch+json'
@@ -72,7 +72,7 @@ describe('a write', () => {
     expect(cluster.store.version).toBe(before)
   })
 
-  it('counts in the generation where it changes what is wished for, and not where it changes the status', async () => {
+  it('increments the generation for spec changes but not status changes', async () => {
     const path = `${apps}/shop/deployments/cart`
     const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
     const wished = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, merge)
@@ -82,10 +82,10 @@ describe('a write', () => {
   })
 })
 
-describe('a deletion', () => {
+describe('delete', () => {
   const held = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
 
-  it('waits for finalizers, and is over once the last one goes', async () => {
+  it('waits until the last finalizer is removed', async () => {
     await cluster.send('POST', `${shop}/configmaps`, held('held'))
     const path = `${shop}/configmaps/held`
     const deleted = await cluster.send('DELETE', path)
@@ -99,7 +99,7 @@ describe('a deletion', () => {
     expect((await cluster.send('GET', path)).status).toBe(404)
   })
 
-  it('of another object or version than the one it is for is refused', async () => {
+  it('rejects failed UID and resourceVersion preconditions', async () => {
     await cluster.send('POST', `${shop}/configmaps`, configMap('guarded'))
     const path = `${shop}/configmaps/guarded`
     const other = await cluster.send('DELETE', path, { preconditions: { uid: 'other' } })
@@ -108,7 +108,7 @@ describe('a deletion', () => {
     expect((await cluster.send('GET', path)).status).toBe(200)
   })
 
-  it('of many takes those that the selector names', async () => {
+  it('deletes the objects that match a label selector', async () => {
     for (const name of ['many-1', 'many-2', 'many-3'])
       await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { many: name.slice(-1) } }))
     const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=many+in+(1,2)`)
@@ -117,14 +117,14 @@ describe('a deletion', () => {
     expect(left).toEqual(['many-3'])
   })
 
-  it('takes two policies for one as a mistake', async () => {
+  it('rejects propagationPolicy combined with orphanDependents', async () => {
     const body = { propagationPolicy: 'Orphan', orphanDependents: true }
     expect((await cluster.send('DELETE', `${shop}/configmaps/raced`, body)).status).toBe(422)
   })
 })
 
 describe('subresources', () => {
-  it('a scale is read and written', async () => {
+  it('reads and writes the scale subresource', async () => {
     const path = `${apps}/platform/deployments/image-verifier/scale`
     const before = await cluster.send('GET', path)
     expect(before.body.kind).toBe('Scale')
@@ -133,7 +133,7 @@ describe('subresources', () => {
     expect((await cluster.send('GET', path)).body.spec).toEqual({ replicas: 3 })
   })
 
-  it('a token says that it is simulated', async () => {
+  it('issues a token that is marked as simulated', async () => {
     const path = `${shop}/serviceaccounts/default/token`
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { audiences: ['x'] } }
     const answer = await cluster.send('POST', path, body)
@@ -143,7 +143,7 @@ describe('subresources', () => {
     ])
   })
 
-  it('an eviction over a budget is refused in the words of the server', async () => {
+  it("rejects an eviction that violates a PDB with the API server's message", async () => {
     const [pod] = cluster.store
       .collection({ group: '', resource: 'pods' })
       .list('shop')
@@ -198,7 +198,7 @@ describe('server-side apply', () => {
   const yaml = (data: string) =>
     `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# said in YAML\ndata:\n  ${data}\n`
 
-  it('creates what is not there, and leaves alone what it does not name', async () => {
+  it('creates a missing object and preserves unspecified fields', async () => {
     const made = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
     expect([made.status, made.body.data], JSON.stringify(made.body)).toEqual([201, { a: '1' }])
     const more = await cluster.send('PATCH', path, { data: { b: '2' } }, merge)
@@ -207,7 +207,7 @@ describe('server-side apply', () => {
     expect([again.status, again.body.data]).toEqual([200, { a: '3', b: '2' }])
   })
 
-  it('needs a manager, an object that can be read, and no managed fields in it', async () => {
+  it('requires a field manager, valid YAML and no managedFields', async () => {
     const without = await cluster.send('PATCH', path, yaml('a: "1"'), apply)
     const broken = await cluster.send('PATCH', `${path}?fieldManager=one`, 'a: [', apply)
     const owned = {
@@ -218,14 +218,14 @@ describe('server-side apply', () => {
     expect([without.status, broken.status, managed.status]).toEqual([422, 400, 400])
   })
 
-  it('takes force for apply alone', async () => {
+  it('rejects force for other patch types', async () => {
     const answer = await cluster.send('PATCH', `${path}?force=true`, { data: {} }, merge)
     expect(answer.status).toBe(422)
   })
 })
 
 describe('pods', () => {
-  it('are bound to a node once, and end at once where no time is given', async () => {
+  it('can be bound only once, and are deleted immediately with a zero grace period', async () => {
     // The sample's signature webhook has no ready endpoints, which blocks new Pods.
     const group = 'admissionregistration.k8s.io'
     const resource = 'validatingwebhookconfigurations'

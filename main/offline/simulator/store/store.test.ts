@@ -12,7 +12,7 @@ const names = (objects: readonly KubeObject[] | null) =>
   objects?.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
 
 describe('a collection', () => {
-  it('lists by namespace and name, whatever the order of arrival', () => {
+  it('sorts by namespace and name', () => {
     const store = new SnapshotStore()
     for (const [name, namespace] of [
       ['z', 'b'],
@@ -27,7 +27,7 @@ describe('a collection', () => {
     expect(names(store.collection(pods).list('none'))).toEqual([])
   })
 
-  it('gives every change a version of its own and leaves earlier objects as they were', () => {
+  it('assigns a new version to each change without mutating earlier objects', () => {
     const store = new SnapshotStore({ firstVersion: 10 })
     const first = store.put(pods, pod('x'))
     const second = store.put(pods, pod('x', 'a', { changed: 'yes' }))
@@ -36,7 +36,7 @@ describe('a collection', () => {
     expect(store.get(pods, 'a', 'x')).toBe(second)
   })
 
-  it('shows the list as it was at a version: changes, additions and removals undone', () => {
+  it('lists objects at an earlier version', () => {
     const store = new SnapshotStore()
     store.put(pods, pod('changed'))
     store.put(pods, pod('removed'))
@@ -53,7 +53,7 @@ describe('a collection', () => {
   })
 })
 
-it('a list of the past is that list, after many random changes', () => {
+it('reconstructs every earlier list after random changes', () => {
   const store = new SnapshotStore({ historyLimit: 1000 })
   let state = 7
   const random = (below: number) => {
@@ -75,7 +75,7 @@ it('a list of the past is that list, after many random changes', () => {
 })
 
 describe('history', () => {
-  it('tells changes after a version, oldest first, and null once some are forgotten', () => {
+  it('returns changes in order, or null if some were discarded', () => {
     const store = new SnapshotStore({ historyLimit: 3 })
     const versions = ['a', 'b', 'c', 'd', 'e'].map(name =>
       Number(store.put(pods, pod(name)).metadata.resourceVersion),
@@ -87,14 +87,14 @@ describe('history', () => {
     expect(history.since(store.version)).toEqual([])
   })
 
-  it('is empty after loading: a watch from before must list', () => {
+  it('is empty after loading', () => {
     const store = new SnapshotStore()
     store.load(pods, pod('a'))
     expect(store.collection(pods).history.since(1)).toBeNull()
     expect(store.collection(pods).history.since(store.version)).toEqual([])
   })
 
-  it('forgets everything on compaction and goes on from there', () => {
+  it('discards changes on compaction and records later ones', () => {
     const store = new SnapshotStore({ historyLimit: 4 })
     for (const name of ['a', 'b', 'c', 'd', 'e', 'f']) store.put(pods, pod(name))
     store.compact()
@@ -104,7 +104,7 @@ describe('history', () => {
     expect(store.collection(pods).history.since(before)?.length).toBe(3)
   })
 
-  it('says what an object was before its change', () => {
+  it('records the previous state of each object', () => {
     const store = new SnapshotStore()
     const first = store.put(pods, pod('a'))
     store.put(pods, pod('a', 'a', { x: 'y' }))

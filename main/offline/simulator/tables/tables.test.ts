@@ -30,11 +30,11 @@ it.each([
   [730 * day, '2y'],
   [800 * day, '2y70d'],
   [8 * 365 * day, '8y'],
-])('a duration of %d ms is %s', (milliseconds, expected) => {
+])('formats %d ms as %s', (milliseconds, expected) => {
   expect(humanDuration(milliseconds)).toBe(expected)
 })
 
-describe('a JSONPath of a printer column', () => {
+describe('printer column JSONPath', () => {
   const object = {
     apiVersion: 'example.com/v1',
     kind: 'Bucket',
@@ -78,7 +78,7 @@ describe('a JSONPath of a printer column', () => {
 
 const odd = [null, undefined, 0, 'text', true, [], {}, [null], [[1]], { a: null }]
 
-describe('cells of odd objects', () => {
+describe('malformed objects', () => {
   const catalog = new Catalog(new SnapshotStore())
   const resources = catalog.groups.flatMap(({ metadata, versions }) =>
     versions.flatMap(({ version, resources }) =>
@@ -86,7 +86,7 @@ describe('cells of odd objects', () => {
     ),
   )
 
-  it('are made for every kind without a crash, one for each column', () => {
+  it('print one cell per column for every kind without throwing', () => {
     for (const resource of resources) {
       if (resource === null || !resource.verbs.includes('watch')) continue
       for (const value of odd) {

@@ -40,7 +40,7 @@ async function opened(dumps: Dumps, paths: readonly string[]) {
   return { id, socket: target.socketPath, ready: target.ready() }
 }
 
-it('paths are listed as one context with a name of its own, read only when it is opened', async () => {
+it('registers paths as uniquely named contexts without reading them', async () => {
   const remembered = new Observable<readonly RememberedDump[]>([])
   const dumps = dumpsHere(remembered)
   const first = await folder.write('x/dump.yaml', 'not: read')
@@ -70,14 +70,14 @@ it('paths are listed as one context with a name of its own, read only when it is
   ).toEqual([two])
 })
 
-it('a path that is not there is refused with the path', async () => {
+it('rejects a path that does not exist', async () => {
   const missing = path.join(folder.path, 'nothing')
   await expect(dumpsHere().add([missing], { isRemembered: true })).rejects.toMatchObject({
     body: { kind: 'invalid', message: `${missing} does not exist. Check the path.` },
   })
 })
 
-it('an opened dump is an API server that changes nothing and says whose it is', async () => {
+it('serves an open snapshot as a read-only API server', async () => {
   const dumps = dumpsHere()
   const seen: Snapshot['status'][] = []
   dumps.list.subscribe(([dump]) => {
@@ -138,7 +138,7 @@ it('an opened dump is an API server that changes nothing and says whose it is', 
   expect(phaseOf(dumps, id)).toEqual({ phase: 'closed' })
 })
 
-it('two dumps are open at once, and the end of one leaves the other', async () => {
+it('keeps serving one snapshot after another is closed', async () => {
   const dumps = dumpsHere()
   const first = await opened(dumps, [await folder.write('a.yaml', configMapYaml('one'))])
   const second = await opened(dumps, [await folder.write('b.yaml', configMapYaml('two'))])
@@ -149,7 +149,7 @@ it('two dumps are open at once, and the end of one leaves the other', async () =
   })
 })
 
-it('closing in the middle of the reading ends it at once', async () => {
+it('cancels loading immediately on close', async () => {
   const dumps = dumpsHere()
   const one = `${JSON.stringify(configMap('x', { data: { a: 'x'.repeat(2000) } }))}\n`
   const { id, socket, ready } = await opened(dumps, [await folder.write('big.json', one.repeat(50_000))])
@@ -170,7 +170,7 @@ it('closing in the middle of the reading ends it at once', async () => {
   if (hasSocketFolder) expect(existsSync(path.dirname(socket))).toBe(false)
 })
 
-it('what cannot be opened says why, and is read again on demand and on the next opening', async () => {
+it('reports load errors and reloads on retry or reopen', async () => {
   const dumps = dumpsHere()
   const file = await folder.write('a.yaml', configMapYaml('one'))
   const { id, ready } = await opened(dumps, [await folder.write('a.yaml', '')])
@@ -195,7 +195,7 @@ it('what cannot be opened says why, and is read again on demand and on the next 
   ])
 })
 
-it('a dump that needs more memory than there is fails with a sentence, and the program goes on', async () => {
+it('reports an error instead of crashing when out of memory', async () => {
   const one = (index: number): string => JSON.stringify(configMap(`x${index}`))
   const text = Array.from({ length: 60_000 }, (_, index) => one(index)).join('\n')
   const dump = new OpenDump({

@@ -14,7 +14,7 @@ it.each([
   ['an object after a List', list('a') + configMapYaml('b')],
   ['two objects', configMapYaml('a') + configMapYaml('b')],
   ['a List after an object', configMapYaml('a') + list('b')],
-  ['Windows line ends', (list('a') + list('b')).replaceAll('\n', '\r\n')],
+  ['CRLF line endings', (list('a') + list('b')).replaceAll('\n', '\r\n')],
   [
     'Lists that start with kind',
     [list('a'), list('b')].map(text => `kind: List\n${text.replace('kind: List\n', '')}`).join(''),

@@ -30,7 +30,7 @@ const refused = (amount: string) => ({
   problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${amount}`)],
 })
 
-it.each(formats)('refuses a %s with too many files before reading any', async (type, pack) => {
+it.each(formats)('rejects a %s with too many files before reading any', async (type, pack) => {
   expect(await read(`a.${type}`, await pack(objects(6)))).toMatchObject({ objects: 6, problems: [] })
   expect(await read(`a.${type}`, await pack(objects(7)))).toMatchObject(refused('6 files'))
   expect(await read(`a.${type}`, await pack(objects(7, 'long'.repeat(40))))).toMatchObject(refused('6 files'))
@@ -76,7 +76,7 @@ it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment 
   )
 })
 
-it('says to extract a zip that uses bzip2', async () => {
+it('suggests extracting a zip that uses bzip2', async () => {
   const zip = zipOf(objects(2))
   zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
   expect(await read('a.zip', zip)).toMatchObject({
@@ -85,7 +85,7 @@ it('says to extract a zip that uses bzip2', async () => {
   })
 })
 
-it('enforces the limits while reading a small archive that its name does not reveal', async () => {
+it('enforces the limits on a small nested archive without an extension', async () => {
   expect((await read('a.tar', await tarOf({ inner: await tarOf(objects(7)) }))).problems).toEqual([
     expect.stringContaining('more than 6 files. The rest were skipped.'),
   ])
@@ -106,7 +106,7 @@ it.each([
   ['a.yaml', zipOf],
   ['a.yaml', tarOf],
   ['pod/logs.txt', zipOf],
-])('refuses too much content in %s by its declared size', async (name, pack) => {
+])('rejects too much content in %s based on its declared size', async (name, pack) => {
   expect(await read('a', await pack(withContent(name)))).toMatchObject(refused('0 GB'))
 })
 
@@ -120,7 +120,7 @@ it.each([
 it.each([
   ['tar', (bytes: Buffer) => bytes],
   ['tgz', gzipSync],
-])('reports a %s that is cut between two files, and keeps the earlier ones', async (type, compress) => {
+])('reports a %s truncated between two files and keeps the earlier files', async (type, compress) => {
   const firstTwo = (await tarOf(objects(3))).subarray(0, 2048)
   expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
     objects: 2,
@@ -128,7 +128,7 @@ it.each([
   })
 })
 
-it('takes the size of a file from its pax header', async () => {
+it('reads the size of a file from its pax header', async () => {
   const packing = pack()
   packing.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
   packing.finalize()

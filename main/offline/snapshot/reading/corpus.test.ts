@@ -27,14 +27,11 @@ const files = existsSync(corpus)
   ? readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.yaml/.test(name))
   : []
 
-it.skipIf(files.length === 0)(
-  'every file of the corpus opens, and only what is wrong on purpose is told',
-  async () => {
-    for (const name of files) {
-      const { objects, problems } = await folder.read([path.join(corpus, name)])
-      const expected = justified[name.replaceAll(path.sep, '/')] ?? []
-      expect(problems, name).toEqual(expected.map(words => expect.stringMatching(words)))
-      if (expected.length === 0) expect(objects, name).toBeGreaterThan(0)
-    }
-  },
-)
+it.skipIf(files.length === 0)('reads every corpus file and reports only the expected problems', async () => {
+  for (const name of files) {
+    const { objects, problems } = await folder.read([path.join(corpus, name)])
+    const expected = justified[name.replaceAll(path.sep, '/')] ?? []
+    expect(problems, name).toEqual(expected.map(words => expect.stringMatching(words)))
+    if (expected.length === 0) expect(objects, name).toBeGreaterThan(0)
+  }
+})

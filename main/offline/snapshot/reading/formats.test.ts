@@ -32,34 +32,34 @@ const contents: readonly (readonly [what: string, content: string | Uint8Array])
   ['a List as JSON', JSON.stringify(list, null, 4)],
   ['a List as JSON in one line', JSON.stringify(list)],
   ['a List as YAML', stringify(list)],
-  ['a List as YAML, its items further in', stringify(list, { indentSeq: true })],
-  ['a list of one kind as JSON, its kind first', JSON.stringify(typed)],
-  ['a list of one kind as YAML, its kind last', stringify(typed, { sortMapEntries: true })],
-  ['a list of one kind as YAML, its kind first', stringify(typed)],
-  ['JSON values that follow each other', JSON.stringify(one) + JSON.stringify(two)],
+  ['a YAML List with indented items', stringify(list, { indentSeq: true })],
+  ['a typed JSON list with kind first', JSON.stringify(typed)],
+  ['a typed YAML list with kind last', stringify(typed, { sortMapEntries: true })],
+  ['a typed YAML list with kind first', stringify(typed)],
+  ['concatenated JSON values', JSON.stringify(one) + JSON.stringify(two)],
   ['JSON lines', `${JSON.stringify(one)}\n${JSON.stringify(two)}\n`],
-  ['JSON documents between marks', `---\n${JSON.stringify(one)}\n---\n${JSON.stringify(two)}`],
-  ['an array of JSON', JSON.stringify([one, two])],
+  ['JSON documents with YAML separators', `---\n${JSON.stringify(one)}\n---\n${JSON.stringify(two)}`],
+  ['a JSON array', JSON.stringify([one, two])],
   ['YAML documents', `# made by hand\n---\n${stringify(one)}---\n${stringify(two)}---\n`],
-  ['YAML documents with an end mark', `${stringify(one)}...\n---\n${stringify(two)}...\n`],
+  ['YAML documents with end markers', `${stringify(one)}...\n---\n${stringify(two)}...\n`],
   [
     'YAML in flow style',
     `---\n{\n  apiVersion: "v1", # of old\n  kind: "List",\n  items: [${JSON.stringify(one)}, ${JSON.stringify(two)},],\n}\n`,
   ],
   [
-    'flow style without a mark',
+    'flow style without a separator',
     `{apiVersion: v1, kind: List, items: [${JSON.stringify(one)}, ${JSON.stringify(two)}]}`,
   ],
-  ['lists within lists', JSON.stringify({ ...list, items: [list] })],
-  ['line ends of Windows', stringify(list).replaceAll('\n', '\r\n')],
+  ['nested Lists', JSON.stringify({ ...list, items: [list] })],
+  ['CRLF line endings', stringify(list).replaceAll('\n', '\r\n')],
   ['a byte order mark', `\uFEFF${stringify(list)}`],
-  ['UTF-16, little end first', utf16(stringify(list), false)],
-  ['UTF-16, big end first', utf16(JSON.stringify(list), true)],
-  ['UTF-16 without a mark', Buffer.from(JSON.stringify(list), 'utf16le')],
-  ['a Windows YAML of one kind', stringify(typed).replaceAll('\n', '\r\n')],
+  ['UTF-16LE', utf16(stringify(list), false)],
+  ['UTF-16BE', utf16(JSON.stringify(list), true)],
+  ['UTF-16 without a BOM', Buffer.from(JSON.stringify(list), 'utf16le')],
+  ['a typed YAML list with CRLF line endings', stringify(typed).replaceAll('\n', '\r\n')],
 ]
 
-it.each(contents)('reads %s, also from within archives and packed', async (_what, content) => {
+it.each(contents)('reads %s from plain, compressed and archived files', async (_what, content) => {
   const zipped = await folder.write('d.zip', zipOf({ 'x/a.yaml': content }))
   for (const file of [
     await folder.write('a.yaml', content),
@@ -78,7 +78,7 @@ it.each(contents)('reads %s, also from within archives and packed', async (_what
   }
 })
 
-it('reads folders with all that is in them, archives too, each file once', async () => {
+it('reads folders and nested archives recursively, without duplicates', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
   await folder.write('in/deep/er/two.json', JSON.stringify(two))
   await folder.write('in/notes.txt', 'nothing\n')
@@ -133,7 +133,7 @@ it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () 
   expect(together.all).toEqual([...both, '/namespaces /a'])
 })
 
-it.skipIf(process.platform !== 'linux')('what has no path of its own fails alone', async () => {
+it.skipIf(process.platform !== 'linux')('skips symlinks that have no real path', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
   await mkdir(path.join(folder.path, 'in/fds'))
   await symlink('/proc/self/fd/0', path.join(folder.path, 'in/fds/zero'))
@@ -142,7 +142,7 @@ it.skipIf(process.platform !== 'linux')('what has no path of its own fails alone
   expect(all).toEqual([both[0], '/namespaces /a'])
 })
 
-it('what is nested beyond reason costs nothing of what stands beside it', async () => {
+it('reads the other documents when one is nested too deeply', async () => {
   const deep = `{"apiVersion":"v1","kind":"Thing","metadata":{"name":"x"},"data":${'['.repeat(100_000)}${']'.repeat(100_000)}}`
   const file = await folder.write('a.json', `${JSON.stringify(one)}\n${deep}\n${JSON.stringify(two)}\n`)
   const { all, problems } = await folder.read([file])
@@ -150,7 +150,7 @@ it('what is nested beyond reason costs nothing of what stands beside it', async 
   expect(problems).toEqual(['a.json:2 The document is nested more than 400 levels deep.'])
 })
 
-it('several paths are one dump', async () => {
+it('merges several paths into one snapshot', async () => {
   const first = await folder.write('a/x.yaml', configMapYaml('one'))
   const second = await folder.write('b/x.yaml', configMapYaml('two'))
   await link(first, path.join(folder.path, 'c.yaml'))
@@ -160,7 +160,7 @@ it('several paths are one dump', async () => {
 
 it.each([
   ['an empty file', 'a.yaml', '', 'a.yaml The file is empty.'],
-  ['zero bytes', 'a.json', Buffer.alloc(100), 'a.json Not a text file: it contains null bytes.'],
+  ['null bytes', 'a.json', Buffer.alloc(100), 'a.json Not a text file: it contains null bytes.'],
   [
     'an image',
     'a',
@@ -168,7 +168,7 @@ it.each([
     'a Not a text file: it contains null bytes.',
   ],
   [
-    'a text of something else',
+    'plain text',
     'a',
     'hello\n',
     'a:1 Expected a Kubernetes object with apiVersion and kind, but found a list or a scalar.',
@@ -180,12 +180,17 @@ it.each([
     'a.yaml:1 Expected a Kubernetes object with apiVersion and kind, but found a list or a scalar.',
   ],
   [
-    'no kind',
+    'a missing kind',
     'a.yaml',
     '\n# x\na: 1\n',
     'a.yaml:3 This is not a Kubernetes object: it has no apiVersion or no kind.',
   ],
-  ['no name', 'a.yaml', 'apiVersion: v1\nkind: Pod\n', 'a.yaml:1 This Pod has no name (metadata.name).'],
+  [
+    'a missing name',
+    'a.yaml',
+    'apiVersion: v1\nkind: Pod\n',
+    'a.yaml:1 This Pod has no name (metadata.name).',
+  ],
   [
     'a kubeconfig',
     'config',
@@ -193,7 +198,7 @@ it.each([
     'config:1 Skipped: this file is a kubeconfig, not a manifest.',
   ],
   [
-    'a template of Helm',
+    'a Helm template',
     't.yaml',
     `a: 1\n---\nkind: {{ .Values.kind }}\nmetadata:\n  {{- include "x" . }}\n`,
     expect.stringMatching(/^t\.yaml:[3-5] This is a template that has not been rendered/),
@@ -211,31 +216,31 @@ it.each([
     'a.yaml:4 This alias refers to an anchor that contains itself.',
   ],
   [
-    'YAML nested beyond reason',
+    'deeply nested YAML',
     'a.yaml',
     `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata: ${'['.repeat(20_000)}${']'.repeat(20_000)}\n`,
     expect.stringMatching(/^a\.yaml:\d The document is nested more than 400 levels deep\.$/),
   ],
   [
-    'JSON nested beyond reason',
+    'deeply nested JSON',
     'a.json',
     `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"x"},"data":${'['.repeat(100_000)}${']'.repeat(100_000)}}`,
     'a.json:1 The document is nested more than 400 levels deep.',
   ],
   [
-    'a key that is there twice',
+    'a duplicate key',
     'a.yaml',
     'a: 1\n---\napiVersion: v1\nkind: Pod\nkind: Pod\n',
     'a.yaml:5 Duplicate key "kind" on lines 4 and 5. Remove one of the keys. If they belong to different objects, separate the objects with ---.',
   ],
   [
-    'JSON that is none',
+    'invalid JSON',
     'a.json',
     '{"kind": "Pod",\n "a": nope nope: x}',
     expect.stringMatching(/^a\.json:[12] Syntax error/),
   ],
   [
-    'JSON that is cut off',
+    'truncated JSON',
     'a.json',
     '{"kind": "List",\n "items": [\n{"a":',
     'a.json:3 The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
@@ -247,19 +252,19 @@ it.each([
     'a.yaml:1 The text is not valid UTF-8 or UTF-16. Save the file as UTF-8.',
   ],
   [
-    'gzip that is cut off',
+    'truncated gzip',
     'a.yaml.gz',
     gzipSync(configMapYaml('x').repeat(50)).subarray(0, 40),
     expect.stringMatching(/^a\.yaml\.gz Cannot read the whole file: the compressed data is truncated/),
   ],
   [
-    'gzip of rubbish',
+    'corrupt gzip',
     'a.gz',
     Buffer.from('1f8b08ffffffffffffffffff', 'hex'),
     expect.stringContaining('a.gz Cannot read the whole file'),
   ],
   [
-    'a zip that is cut off',
+    'a truncated zip',
     'a.zip',
     zipOf({ 'a.yaml': configMapYaml('x') }).subarray(0, 60),
     expect.stringContaining('a.zip Cannot read the whole file'),
@@ -276,13 +281,13 @@ it.each([
     Buffer.from('fd377a585a000004', 'hex'),
     'a.tar.xz xz compression is not supported. Extract the file first.',
   ],
-])('tells of %s', async (_what, name, content, problem) => {
+])('reports %s', async (_what, name, content, problem) => {
   const { problems, objects } = await folder.read([await folder.write(name, content)])
   expect(problems.slice(-1)).toEqual([problem])
   expect(objects).toBe(0)
 })
 
-it('reads what stands before and behind what it cannot read, with the line of that', async () => {
+it('reports the line of an invalid document and reads the others', async () => {
   const text = `${configMapYaml('one')}---\na: b: c\n---\n${configMapYaml('two')}`
   const items = `apiVersion: v1\nitems:\n- ${configMapYaml('three').trimEnd().replaceAll('\n', '\n  ')}\n- a: b: c\n- ${configMapYaml('four').trimEnd().replaceAll('\n', '\n  ')}\nkind: List\n`
   const { all, problems } = await folder.read([
@@ -293,24 +298,21 @@ it('reads what stands before and behind what it cannot read, with the line of th
   expect(problems.map(problem => problem.split(' ')[0])).toEqual(['a.yaml:7', 'b.yaml:8'])
 })
 
-it('a tar that is cut off gives what came before the cut', async () => {
+it('reads the complete files of a truncated tar', async () => {
   const tar = await tarOf({ 'a.yaml': configMapYaml('one'), 'b.yaml': configMapYaml('two'.padEnd(9, 'x')) })
   const { all, problems } = await folder.read([await folder.write('a.tar', tar.subarray(0, 1024 + 520))])
   expect(all).toContain('/configmaps a/one')
   expect(problems.length).toBeGreaterThan(0)
 })
 
-it.skipIf(isWindows || process.getuid?.() === 0)(
-  'tells of files and folders that may not be read (not as root)',
-  async () => {
-    await chmod(await folder.write('in/a.yaml', configMapYaml('one')), 0)
-    await mkdir(path.join(folder.path, 'in/b'), { mode: 0 })
-    const { problems } = await folder.read([path.join(folder.path, 'in')])
-    expect(problems).toHaveLength(2)
-  },
-)
+it.skipIf(isWindows || process.getuid?.() === 0)('reports unreadable files and folders', async () => {
+  await chmod(await folder.write('in/a.yaml', configMapYaml('one')), 0)
+  await mkdir(path.join(folder.path, 'in/b'), { mode: 0 })
+  const { problems } = await folder.read([path.join(folder.path, 'in')])
+  expect(problems).toHaveLength(2)
+})
 
-it('names within archives that lead elsewhere are labels and nothing more', async () => {
+it('treats path traversal in archive entry names as plain text', async () => {
   const files = { '../../../../tmp/evil.yaml': configMapYaml('one'), '/etc/evil.yaml': configMapYaml('two') }
   for (const archive of [
     await folder.write('a.tar', await tarOf(files)),
@@ -338,29 +340,29 @@ const many = Object.fromEntries(
 
 it.each([
   [
-    'grows beyond measure',
+    'is a gzip bomb',
     async () => gzipSync(Buffer.alloc(3_000_000, 'a: b\n')),
     /expands to more than 50 times/,
   ],
   [
-    'holds zeros without end',
+    'is a zero-filled tgz bomb',
     async () => tgzOf({ 'a.yaml': Buffer.alloc(3_000_000) }),
     /expands to more than 50 times/,
   ],
   [
-    'is a zip that grows',
+    'is a zip bomb',
     async () => zipOf({ 'a.yaml': Buffer.alloc(3_000_000, 'a: b\n') }),
     /expands to more than 50 times/,
   ],
-  ['holds too many files', async () => tarOf(many), /more than 5 files/],
+  ['contains too many files', async () => tarOf(many), /more than 5 files/],
   ['is a zip with too many files', async () => zipOf(many), /more than 5 files/],
   [
-    'is packed over and over',
+    'is compressed too many times',
     async () => gzipSync(gzipSync(gzipSync(gzipSync(gzipSync('a: 1'))))),
     /nested too deeply/,
   ],
   [
-    'has a large zip within',
+    'contains an oversized zip',
     async () =>
       tarOf({
         'b.zip': zipOf({
@@ -370,16 +372,16 @@ it.each([
     /Extract it first/,
   ],
   [
-    'has an object beyond all size',
+    'contains an oversized object',
     async () => Buffer.from(JSON.stringify(configMap('x', { data: { a: 'x'.repeat(20_000) } }))),
     /larger than the limit of 0 MB/,
   ],
-])('refuses what %s, and says so', async (_what, make, words) => {
+])('rejects a file that %s', async (_what, make, words) => {
   const { problems } = await folder.read([await folder.write('bomb', await make())], bounded)
   expect(problems.join('\n')).toMatch(words)
 })
 
-it('a folder with too many files is refused as a whole', async () => {
+it('rejects a folder with too many files', async () => {
   for (const [name, content] of Object.entries(many)) await folder.write(name, content)
   await expect(folder.read([folder.path], bounded)).rejects.toThrow('more than 5 files')
 })

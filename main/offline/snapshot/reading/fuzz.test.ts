@@ -23,7 +23,7 @@ const files: readonly (readonly [name: string, make: () => Promise<Buffer> | Buf
 ]
 
 it.each(files)(
-  '%s, cut off anywhere or damaged, never fails and always has something to show or to tell',
+  'returns objects or problems, without throwing, for a truncated or corrupt %s',
   async (name, make) => {
     const random = seededRandom(7)
     const good = await make()

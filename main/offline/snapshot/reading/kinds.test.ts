@@ -37,7 +37,7 @@ const definition = (more: Readonly<Record<string, unknown>> = {}) =>
     },
   })
 
-it('fields that a server sets are given, and given the same in every reading', async () => {
+it('fills in server-managed fields deterministically', async () => {
   const file = await folder.write(
     'a.yaml',
     documents(
@@ -65,18 +65,18 @@ it('fields that a server sets are given, and given the same in every reading', a
 })
 
 it.each([
-  ['a plural that leaves its address', { names: { kind: 'Ox', plural: '../../v1/secrets' } }],
+  ['path traversal in the plural', { names: { kind: 'Ox', plural: '../../v1/secrets' } }],
   ['a plural with a slash', { names: { kind: 'Ox', plural: 'oxen/status' } }],
   ['a plural in capitals', { names: { kind: 'Ox', plural: 'Oxen' } }],
   ['a plural longer than a label', { names: { kind: 'Ox', plural: 'o'.repeat(64) } }],
   ['no group', { group: '' }],
   ['a group that is a path', { group: '../farm.example' }],
   ['a group with an empty part', { group: 'farm..example' }],
-])('a definition with %s defines nothing', (_what, more) => {
+])('ignores a CRD with %s', (_what, more) => {
   expect(definedKind(definition(more) as KubeObject)).toBeNull()
 })
 
-it('versions with names that no server takes are not served', () => {
+it('ignores CRD versions with invalid names', () => {
   const versions = ['v1', '../v1', 'V1', '', 'v'.repeat(64)].map(name => ({ name, served: true }))
   expect(definedKind(definition({ versions }) as KubeObject)?.servedVersions).toEqual(new Set(['v1']))
 })
@@ -86,17 +86,14 @@ it.each([
   ['namespace', 253, (namespace: string) => make('v1', 'ConfigMap', 'x', {}, namespace)],
   ['group', 253, (group: string) => make(`${group}/v1`, 'Thing', 'x')],
   ['version', 63, (version: string) => make(`a.example/${version}`, 'Thing', 'x')],
-] as const)(
-  'a %s of more than %i characters, which no view could open, is told',
-  async (what, most, object) => {
-    const read = async (length: number) =>
-      folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
-    expect((await read(most)).problems).toEqual([])
-    expect((await read(most + 1)).problems).toEqual([expect.stringContaining(`The ${what} of this`)])
-  },
-)
+] as const)('reports a %s longer than %i characters', async (what, most, object) => {
+  const read = async (length: number) =>
+    folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
+  expect((await read(most)).problems).toEqual([])
+  expect((await read(most + 1)).problems).toEqual([expect.stringContaining(`The ${what} of this`)])
+})
 
-it('metadata of wrong shapes harms nobody', async () => {
+it('normalizes metadata fields of the wrong type', async () => {
   const odd = make('v1', 'Pod', 'odd', {
     metadata: {
       name: 'odd',
@@ -122,7 +119,7 @@ it('metadata of wrong shapes harms nobody', async () => {
   })
 })
 
-it('a definition of the dump gives its objects their plural and scope, wherever it stands', async () => {
+it('uses the plural and scope from a CRD that appears after its objects', async () => {
   const ox = make('farm.example/v1', 'Ox', 'berta')
   const { all, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, definition()))])
   expect(all).toContain('farm.example/oxen default/berta')
@@ -136,7 +133,7 @@ it('a definition of the dump gives its objects their plural and scope, wherever 
   expect(cluster.all).toContain('farm.example/oxen /berta')
 })
 
-it('an object in two versions of one definition is shown once, as the newest has it', async () => {
+it('keeps the newest copy of an object that appears in two CRD versions', async () => {
   const old = { ...make('farm.example/v1beta1', 'Ox', 'berta', {}, 'a'), age: 1 }
   const young = {
     ...old,
@@ -151,7 +148,7 @@ it('an object in two versions of one definition is shown once, as the newest has
   expect(object('berta')).toMatchObject({ age: 2 })
 })
 
-it('a definition in v1beta1 defines its kind too', async () => {
+it('supports v1beta1 CRDs', async () => {
   const { versions: _versions, ...spec } = (definition() as unknown as { spec: Record<string, unknown> }).spec
   const old = {
     ...definition(),
@@ -195,14 +192,14 @@ it.each([
     { resource: 'flowschemas', namespaced: false },
   ],
   [make('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],
-])('a kind that nothing else says anything of is inferred: %j', async (object, expected) => {
+])('infers the plural and scope of %j', async (object, expected) => {
   const { kinds, problems, objects } = await folder.read([await folder.write('a.yaml', stringify(object))])
   expect(problems).toEqual([])
   expect(kinds.inferred).toMatchObject([{ kind: object.kind, ...expected }])
   expect(objects).toBe(1)
 })
 
-it('the served version steps back for an older one, unless it has objects itself', async () => {
+it('hides the built-in version if only an older version has objects', async () => {
   const old = make('apps/v1beta1', 'Deployment', 'old')
   const alone = await folder.read([await folder.write('a.yaml', stringify(old))])
   expect([...alone.kinds.withheld]).toEqual(['apps/v1/deployments'])
@@ -212,7 +209,7 @@ it('the served version steps back for an older one, unless it has objects itself
   expect([...both.kinds.withheld]).toEqual([])
 })
 
-it('admission objects of older versions are in v1 too, with what their version means where it is silent', async () => {
+it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', async () => {
   const old = make('admissionregistration.k8s.io/v1beta1', 'ValidatingWebhookConfiguration', 'hooks', {
     webhooks: [{ name: 'a.example', failurePolicy: 'Fail', matchPolicy: null }],
   })
@@ -238,7 +235,7 @@ it('admission objects of older versions are in v1 too, with what their version m
   expect([objects, kindCount]).toEqual([1, 1])
 })
 
-it('the newer of two is shown, and told of when they differ', async () => {
+it('keeps the newer duplicate and reports differing content', async () => {
   const old = configMap('one', { data: { a: '1' } })
   const young = { ...old, metadata: { ...old.metadata, resourceVersion: '8' }, data: { a: '2' } }
   const read = await folder.read([
@@ -256,7 +253,7 @@ it('the newer of two is shown, and told of when they differ', async () => {
   expect([same.problems, same.objects]).toEqual([[], 1])
 })
 
-it('reads a must-gather: its places give plurals, logs of containers are kept and others counted', async () => {
+it('reads objects, plurals and container logs from must-gather output', async () => {
   const root = 'must-gather.local.1/quay-io-sha256-1'
   await folder.write(`${root}/version`, 'openshift/must-gather\n4.19.1\n')
   await folder.write(`${root}/namespaces/shop/shop.yaml`, stringify(make('v1', 'Namespace', 'shop')))
@@ -317,7 +314,7 @@ it('reads a must-gather: its places give plurals, logs of containers are kept an
   expect(kinds.inferred.map(({ resource }) => resource).sort()).toEqual(['oxen', 'proxies'])
 })
 
-it('reads what kubectl cluster-info dump writes, in folders and in one stream', async () => {
+it('reads kubectl cluster-info dump output as a folder or a single stream', async () => {
   const pods = {
     kind: 'PodList',
     apiVersion: 'v1',
@@ -361,11 +358,11 @@ it.each([
   ],
   ['/x/namespaces/shop/shop.yaml', null],
   ['/x/y.yaml', null],
-])('the place %s says %j', (label, hint) => {
+])('parses the path %s as %j', (label, hint) => {
   expect(pathHint(label)).toEqual(hint)
 })
 
-it('a kind is held by its objects, or by a list of it that is empty', async () => {
+it('includes a kind that has objects or an empty typed list', async () => {
   const list = (kind: string) => ({ apiVersion: 'v1', kind, metadata: {}, items: [] })
   const { held, kindCount, all } = await folder.read([
     await folder.write('secrets.json', JSON.stringify(list('SecretList'), null, 4)),
@@ -378,7 +375,7 @@ it('a kind is held by its objects, or by a list of it that is empty', async () =
   expect([kindCount, all.length]).toEqual([2, 3])
 })
 
-it('one state of an object in two forms is no problem, two states are one', async () => {
+it('reports duplicates only if their resource versions differ', async () => {
   const state = (resourceVersion: string, more: object) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',

@@ -43,7 +43,7 @@ it.each([yaml, json])('reads past a long container log: %#', async object => {
 it.each([
   ['b.yaml', '\n', /without a readable object/],
   ['b.zip', 'PK\x03\x04', /zip file inside another archive/],
-])('reads the files of a tar after a refused %s', async (name, filler, message) => {
+])('continues reading a tar after rejecting %s', async (name, filler, message) => {
   const tar = await tarOf({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
   const file = await folder.write('a.tar', tar)
   const { objects, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
@@ -61,7 +61,7 @@ it('shares the expansion allowance among the files of an archive', async () => {
   })
 })
 
-it('does not call a file truncated when memory runs out', async () => {
+it('does not report truncation when memory runs out', async () => {
   const file = await folder.write('a.json', JSON.stringify({ items: [configMap('a'), configMap('b')] }))
   const problems = new Problems()
   const reading = readDump({ paths: [file], limits: { ...defaultLimits, keptBytes: 1 } }, problems)

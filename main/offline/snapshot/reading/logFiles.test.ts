@@ -43,7 +43,7 @@ async function text(files: LogFiles, container: string, more = {}): Promise<stri
   return all
 }
 
-it('logs in archives are served; of a long one the end is kept, from a line’s begin on', async () => {
+it('serves archived logs and keeps only the last lines of a long one', async () => {
   const line = (at: number): string =>
     `2026-01-02T03:04:05.${String(at).padStart(6, '0')}Z ${'x'.repeat(60)}\n`
   const long = Array.from({ length: 30_000 }, (_, at) => line(at)).join('')
@@ -68,7 +68,7 @@ it('logs in archives are served; of a long one the end is kept, from a line’s 
   expect(kept.endsWith(line(29_999))).toBe(true)
 })
 
-it('the last lines are found from the end, those since a time by their times, which may be left out', async () => {
+it('supports tailLines, since and stripping timestamps', async () => {
   const files = new LogFiles()
   const lines = Array.from(
     { length: 20_000 },

@@ -31,7 +31,7 @@ const cases: readonly (readonly [
   found: readonly Found[],
 ])[] = [
   [
-    'values that follow each other',
+    'concatenated values',
     'json',
     '{"a":1}{"b":"}"}\n{"c":[{}]}',
     [
@@ -41,7 +41,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    'items, their document after them',
+    'list items',
     'json',
     '{"kind":"List",\n"items":[\n{"x":"\\"]"},\n{"y":[1]}\n],"z":1}',
     [
@@ -51,19 +51,19 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    'no items further in',
+    'a value with a nested items field',
     'json',
     '{"spec":{"items":[{"a":1}]}}',
     [['value', '{"spec":{"items":[{"a":1}]}}', 1]],
   ],
   [
-    'a text that is called items',
+    'a value containing the string "items"',
     'json',
     '{"a":"items","b":[{"c":1}]}',
     [['value', '{"a":"items","b":[{"c":1}]}', 1]],
   ],
   [
-    'an array as the whole',
+    'a top-level array',
     'json',
     '[{"a":1},{"b":2}]',
     [
@@ -73,7 +73,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    'an end in the middle of an item',
+    'a truncated item',
     'json',
     '{"items":[{"a":1},\n{"b":',
     [
@@ -82,9 +82,9 @@ const cases: readonly (readonly [
       ['head', '{}', 1],
     ],
   ],
-  ['an end in the middle of a value', 'json', '\n{"a":"', [['problem', cut, 2]]],
+  ['a truncated value', 'json', '\n{"a":"', [['problem', cut, 2]]],
   [
-    'rubbish between values, told once a run',
+    'values with invalid text between them',
     'json',
     '{"a":1}\nrubbish\nmore\n{"b":1}\n',
     [
@@ -123,7 +123,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    'a document that begins on its mark',
+    'a document that starts on the separator line',
     'yaml',
     '--- {a: 1}\n--- {b: 1}\n',
     [
@@ -142,7 +142,7 @@ const cases: readonly (readonly [
     ],
   ],
   [
-    'items that are further in',
+    'indented items',
     'yaml',
     'kind: List\nitems: # all\n  # one\n  - a: 1\n  - b: 1\n',
     [
@@ -151,7 +151,7 @@ const cases: readonly (readonly [
       ['head', 'kind: List\nitems: # all\n', 1],
     ],
   ],
-  ['no items', 'yaml', 'kind: List\nitems: []\n', [['value', 'kind: List\nitems: []\n', 1]]],
+  ['an empty list', 'yaml', 'kind: List\nitems: []\n', [['value', 'kind: List\nitems: []\n', 1]]],
   [
     'logs among the documents',
     'yaml',
@@ -164,7 +164,7 @@ const cases: readonly (readonly [
   ],
 ]
 
-it.each(cases)('splits off %s (%s), wherever the pieces of the text end', (rule, format, text, found) => {
+it.each(cases)('splits %s (%s) at any chunk size', (rule, format, text, found) => {
   for (const chunk of [1, 2, 3, 7, 1000]) {
     const seen = split(format, text, chunk)
     if (rule.startsWith('logs') && format === 'yaml') seen.sort()
@@ -179,20 +179,17 @@ it.each([
   ['json', `{"items":[{"a":"${'x'.repeat(200)}"},{"b":1}]}`, '{"b":1}'],
   ['yaml', `a: ${'x'.repeat(200)}\n---\nb: 1\n`, 'b: 1\n'],
   ['yaml', `items:\n- a: ${'x'.repeat(200)}\n- b: 1\n`, '- b: 1\n'],
-] as const)(
-  '%s: what is larger than the limit is left out, and what follows is not',
-  (format, text, next) => {
-    for (const chunk of [1, 50, 1000]) {
-      const found = split(format, text, chunk, 100)
-      expect(found[0]).toEqual([
-        'problem',
-        expect.stringContaining('it is larger than the limit'),
-        expect.any(Number),
-      ])
-      expect(found[1]?.[1]).toBe(next)
-    }
-  },
-)
+] as const)('skips an oversized %s document and continues', (format, text, next) => {
+  for (const chunk of [1, 50, 1000]) {
+    const found = split(format, text, chunk, 100)
+    expect(found[0]).toEqual([
+      'problem',
+      expect.stringContaining('it is larger than the limit'),
+      expect.any(Number),
+    ])
+    expect(found[1]?.[1]).toBe(next)
+  }
+})
 
 it('reports an endless line', () => {
   const sink: SplitSink = { value: vi.fn(), item: vi.fn(), head: vi.fn(), problem: vi.fn(), log: vi.fn() }

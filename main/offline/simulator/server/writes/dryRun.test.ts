@@ -80,7 +80,7 @@ const pod = (image: string, labels: object = {}, container: object = { securityC
 const sound = 'registry.lanternfish.example/shop/web:2.14.1'
 
 describe('a dry run', () => {
-  it('answers with the object as it would be stored, and stores nothing', async () => {
+  it('returns the resulting object without storing it', async () => {
     const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, map('tried'))
     expect(status).toBe(201)
     expect(body).toMatchObject({ data: { a: 'b' }, metadata: { name: 'tried', namespace: 'shop' } })
@@ -90,14 +90,14 @@ describe('a dry run', () => {
     expect(store.get({ group: '', resource: 'configmaps' }, 'shop', 'tried')).toBeNull()
   })
 
-  it('makes up the end of a generated name', async () => {
+  it('generates a name from generateName', async () => {
     const body = map('', { metadata: { generateName: 'made-' } })
     const answer = await send('POST', `${shop}/configmaps?dryRun=All`, body)
     expect(answer.body.metadata.name).toMatch(/^made-[a-z0-9]{5}$/)
     expect(answer.body.metadata.name).not.toBe('made-xxxxx')
   })
 
-  it('keeps identity, version and managers of what is replaced, and counts the generation', async () => {
+  it('preserves the UID, resource version, managers and status on update', async () => {
     const path = `${apps}/shop/deployments/web`
     const before = await send('GET', path)
     const { status, body } = await send(
@@ -115,7 +115,7 @@ describe('a dry run', () => {
     expect(body.status).toEqual(before.body.status)
   })
 
-  it('comes as a table where that is asked for', async () => {
+  it('returns a Table if requested', async () => {
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
     const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, map('tried'), { accept })
     expect(body.kind).toBe('Table')
@@ -129,17 +129,14 @@ describe('a dry run', () => {
     ['DELETE', `${shop}/configmaps`, undefined, {}],
     // DeleteOptions in the body override the query parameters.
     ['DELETE', `${shop}/configmaps/feature-flags?dryRun=All`, { gracePeriodSeconds: 0 }, {}],
-  ])(
-    '%s %s that is none is refused, and says that dry runs are taken',
-    async (method, path, body, headers) => {
-      const answer = await send(method, path, body, headers)
-      expect(answer.status).toBe(405)
-      expect(answer.body.message).toBe('this simulated cluster is read-only')
-    },
-  )
+  ])('is required for %s %s on a read-only cluster', async (method, path, body, headers) => {
+    const answer = await send(method, path, body, headers)
+    expect(answer.status).toBe(405)
+    expect(answer.body.message).toBe('this simulated cluster is read-only')
+  })
 })
 
-describe('every verb', () => {
+describe('supported verbs', () => {
   it.each([
     ['POST', `${shop}/configmaps`, map('x'), 201],
     ['PUT', `${shop}/configmaps/feature-flags`, map('feature-flags'), 200],
@@ -167,14 +164,14 @@ describe('every verb', () => {
     ['application/json-patch+json', [{ op: 'add', path: '/data/b', value: 'c' }]],
     [merge, { data: { b: 'c' } }],
     ['application/strategic-merge-patch+json', { data: { b: 'c' } }],
-  ])('a patch of type %s', async (type, body) => {
+  ])('applies a patch of type %s', async (type, body) => {
     const answer = await send('PATCH', `${shop}/configmaps/feature-flags?dryRun=All`, body, {
       'content-type': type,
     })
     expect(answer.body.data).toMatchObject({ b: 'c', 'flags.yaml': expect.any(String) })
   })
 
-  it('a strategic merge patch finds containers by their name, and keeps the others', async () => {
+  it('merges containers by name in a strategic merge patch', async () => {
     const patch = { spec: { template: { spec: { containers: [{ name: 'more', image: sound }] } } } }
     const answer = await send('PATCH', `${apps}/shop/deployments/web?dryRun=All`, patch, {
       'content-type': 'application/strategic-merge-patch+json',
@@ -184,32 +181,32 @@ describe('every verb', () => {
   })
 })
 
-describe('what cannot be done', () => {
+describe('invalid requests', () => {
   const none = { 'content-type': 'text/csv' }
   const operations = { 'content-type': 'application/json-patch+json' }
   const patch = { 'content-type': merge }
   it.each([
-    ['no JSON', 'POST', `${shop}/configmaps`, 'x', {}, 400],
-    ['no object', 'POST', `${shop}/configmaps`, '[]', {}, 400],
+    ['invalid JSON', 'POST', `${shop}/configmaps`, 'x', {}, 400],
+    ['an array', 'POST', `${shop}/configmaps`, '[]', {}, 400],
     ['a number', 'POST', `${shop}/configmaps`, '7', {}, 400],
-    ['nothing', 'POST', `${shop}/configmaps`, '', {}, 400],
-    ['metadata that are none', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
+    ['an empty body', 'POST', `${shop}/configmaps`, '', {}, 400],
+    ['invalid metadata', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
     ['too deep', 'POST', `${shop}/configmaps`, `${'['.repeat(20_000)}${']'.repeat(20_000)}`, {}, 400],
     ['too long', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
     ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', none, 415],
     ['an unknown kind', 'POST', `${shop}/nothings`, map('x'), {}, 404],
-    ['another kind', 'POST', `${shop}/configmaps`, { ...map('x'), kind: 'Secret' }, {}, 400],
+    ['a mismatched kind', 'POST', `${shop}/configmaps`, { ...map('x'), kind: 'Secret' }, {}, 400],
     [
-      'another namespace',
+      'a mismatched namespace',
       'POST',
       `${shop}/configmaps`,
       map('x', { metadata: { name: 'x', namespace: 'y' } }),
       {},
       400,
     ],
-    ['a namespace for what has none', 'POST', `${shop}/nodes`, {}, {}, 404],
+    ['a namespace for a cluster-scoped resource', 'POST', `${shop}/nodes`, {}, {}, 404],
     ['no namespace', 'POST', '/api/v1/configmaps', map('x'), {}, 405],
-    ['a name that is there', 'POST', `${shop}/configmaps`, map('feature-flags'), {}, 409],
+    ['a duplicate name', 'POST', `${shop}/configmaps`, map('feature-flags'), {}, 409],
     ['a missing namespace', 'POST', '/api/v1/namespaces/none/configmaps', map('x'), {}, 404],
     [
       'an older version',
@@ -220,17 +217,17 @@ describe('what cannot be done', () => {
       409,
     ],
     [
-      'another object',
+      'a mismatched UID',
       'PUT',
       `${shop}/configmaps/feature-flags`,
       map('x', { metadata: { name: 'feature-flags', uid: 'other' } }),
       {},
       409,
     ],
-    ['another name', 'PUT', `${shop}/configmaps/feature-flags`, map('other'), {}, 400],
-    ['what is not there', 'PUT', `${shop}/configmaps/none`, map('none'), {}, 404],
-    ['what is not there', 'PATCH', `${shop}/configmaps/none`, {}, patch, 404],
-    ['what is not there', 'DELETE', `${shop}/configmaps/none`, undefined, {}, 404],
+    ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, map('other'), {}, 400],
+    ['a missing object', 'PUT', `${shop}/configmaps/none`, map('none'), {}, 404],
+    ['a missing object', 'PATCH', `${shop}/configmaps/none`, {}, patch, 404],
+    ['a missing object', 'DELETE', `${shop}/configmaps/none`, undefined, {}, 404],
     [
       'an apply without a manager',
       'PATCH',
@@ -249,7 +246,7 @@ describe('what cannot be done', () => {
       422,
     ],
     [
-      'operations without end',
+      'too many operations',
       'PATCH',
       `${shop}/configmaps/feature-flags`,
       Array.from({ length: 10_001 }, () => ({ op: 'remove', path: '/x' })),
@@ -257,7 +254,7 @@ describe('what cannot be done', () => {
       413,
     ],
     [
-      'a patch that makes a fool of prototypes',
+      'a prototype pollution attempt',
       'PATCH',
       `${shop}/configmaps/feature-flags`,
       '{"__proto__": {"x": 1}, "data": {"__proto__": "y"}}',
@@ -265,7 +262,7 @@ describe('what cannot be done', () => {
       200,
     ],
     ['a connection', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
-    ['a subresource that is none', 'PUT', `${shop}/pods/x/nothing`, {}, {}, 404],
+    ['an unknown subresource', 'PUT', `${shop}/pods/x/nothing`, {}, {}, 404],
   ])('%s (%s %s)', async (_what, method, path, body, headers, code) => {
     const answer = await send(method, `${path}?dryRun=All`, body, headers)
     expect(answer.status, JSON.stringify(answer.body).slice(0, 300)).toBe(code)
@@ -274,7 +271,7 @@ describe('what cannot be done', () => {
     expect(({} as Record<string, unknown>).x).toBeUndefined()
   })
 
-  it('names the causes of what is not valid', async () => {
+  it('lists the causes of a validation error', async () => {
     const limits = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits?dryRun=All'
     const body = {
       apiVersion: 'policy.lanternfish.example/v1',
@@ -294,12 +291,12 @@ describe('what cannot be done', () => {
   })
 })
 
-describe('who asks', () => {
+describe('authorization', () => {
   const as = (user: string, ...groups: readonly string[]) => ({
     'impersonate-user': user,
     ...(groups.length === 0 ? {} : { 'impersonate-group': groups[0] ?? '' }),
   })
-  it('is decided on by roles and bindings', async () => {
+  it('enforces RBAC', async () => {
     const path = `${apps}/payments/deployments/gateway?dryRun=All`
     const developer = await send(
       'PATCH',
@@ -315,7 +312,7 @@ describe('who asks', () => {
     ])
   })
 
-  it('may not impersonate without the right to', async () => {
+  it('requires permission to impersonate', async () => {
     const limited = join(folder, 'limited')
     const user = { username: 'ada', groups: ['system:authenticated'] }
     const other = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
@@ -333,7 +330,7 @@ describe('who asks', () => {
     })
   })
 
-  it('gets the same answer from reviews', async () => {
+  it('applies the same rules to access reviews', async () => {
     const review = (kind: string, spec: object, headers = {}) =>
       send('POST', `/apis/authorization.k8s.io/v1/${kind}`, { spec }, headers)
     const attributes = {
@@ -361,8 +358,8 @@ describe('who asks', () => {
   })
 })
 
-describe('webhooks are simulated', () => {
-  it('fails a call where no endpoint is ready, as the real server words it', async () => {
+describe('simulated webhooks', () => {
+  it("fails with the API server's message if no endpoint is ready", async () => {
     const { status, body } = await send(
       'POST',
       '/api/v1/namespaces/payments/pods?dryRun=All',
@@ -381,13 +378,13 @@ describe('webhooks are simulated', () => {
     expect(body.message).toMatch(/"namespaces\.quota\.lanternfish\.example".*x509: certificate has expired/)
   })
 
-  it('goes on where the policy ignores that a service is not there', async () => {
+  it('ignores a missing Service when failurePolicy is Ignore', async () => {
     const [claim] = store.collection({ group: '', resource: 'persistentvolumeclaims' }).list('payments')
     const path = `/api/v1/namespaces/payments/persistentvolumeclaims/${claim?.metadata.name}?dryRun=All`
     expect((await send('DELETE', path)).status).toBe(200)
   })
 
-  it('lets those with a script act, and says so', async () => {
+  it('runs scripted webhooks and warns that they are simulated', async () => {
     const image = (tag: string) => ({
       spec: { template: { spec: { containers: [{ name: 'web', image: `${sound.split(':')[0]}:${tag}` }] } } },
     })
@@ -404,8 +401,8 @@ describe('webhooks are simulated', () => {
   })
 })
 
-describe('the three stories of the guide', () => {
-  it('a policy that is bound to deny lets pass what it cannot evaluate', async () => {
+describe('examples from the guide', () => {
+  it('allows a request that a policy with a Deny binding fails to evaluate', async () => {
     const body = {
       metadata: { name: 'link-checker', labels: { team: 'platform' } },
       spec: {
@@ -419,7 +416,7 @@ describe('the three stories of the guide', () => {
     expect((await send('POST', `${apps}/platform/deployments?dryRun=All`, body)).status).toBe(201)
   })
 
-  it('a container that a mutating policy adds is refused by a validating one, as the event says', async () => {
+  it('denies a container injected by a mutating policy, matching the FailedCreate event', async () => {
     const tried = await send('POST', `${shop}/pods?dryRun=All`, pod(sound, { logs: 'ship' }))
     expect(tried.status).toBe(422)
     const events = store.collection({ group: '', resource: 'events' }).list('shop')
