@@ -3,28 +3,28 @@ import type * as electron from 'electron'
 
 type Electron = typeof electron
 
-/** The desktop application as the journeys see it, whichever runtime is below. */
+/** Test driver for the desktop app, on either real Electron or the mock. */
 export interface Desktop {
   readonly page: Page
-  /** Folder that holds this run's settings and profile; give it to the next start to restart. */
+  /** Contains the settings and the profile. Reuse it to simulate a restart. */
   readonly home: string
-  /** Runs a function in main, with the module `electron`. */
+  /** Runs a function in the main process, passing it the `electron` module. */
   evaluate<Argument, Result>(
     run: (electron: Electron, argument: Argument) => Result | Promise<Result>,
     argument: Argument,
   ): Promise<Result>
   /** Runs `open` and returns the page of the window that it opens. */
   nextWindow(open: () => Promise<unknown>): Promise<Page>
-  /** Starts the program once more with arguments; resolves when that second one has ended. */
+  /** Starts a second instance and resolves when it exits. */
   startAgain(args: readonly string[]): Promise<void>
-  /** Quits as the menu does. */
+  /** Quits like the Quit menu item. */
   quit(): Promise<Ending>
 }
 
 export interface Ending {
-  /** What was open still when the program ended. */
+  /** Resources that were still open at exit. */
   readonly left: readonly string[]
-  /** Errors of the page: uncaught, reported by its policy, or on its console. */
+  /** Uncaught errors, CSP violations and console errors from the page. */
   readonly faults: readonly string[]
 }
 

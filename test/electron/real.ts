@@ -15,7 +15,7 @@ export function displayEnv(): Record<string, string> {
   return Object.fromEntries(names.flatMap(name => (process.env[name] ? [[name, process.env[name]]] : [])))
 }
 
-/** Starts the built program on the real Electron. */
+/** Starts the built app on real Electron. */
 export async function startOnElectron(options: DesktopOptions = {}): Promise<Desktop> {
   const executablePath = electronBinary() ?? ''
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'gatehouse-desktop-')))

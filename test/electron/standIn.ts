@@ -13,7 +13,7 @@ const root = join(import.meta.dirname, '../..')
 const program = join(root, 'dist/main/index.js')
 const register = new URL('./runtime/register.ts', import.meta.url).href
 
-/** Node's arguments for running the main bundle on the stand-in. */
+/** Node.js arguments for running the main bundle on the mock. */
 export const standInArgs: readonly string[] = [
   '--disable-warning=ExperimentalWarning',
   '--import',
@@ -29,7 +29,7 @@ type FromChild =
   | { readonly type: 'answer'; readonly id: number; readonly value?: unknown; readonly error?: string }
   | ({ readonly type: 'quit' } & Ending)
 
-/** Starts the built main bundle on the stand-in for Electron. */
+/** Starts the built main bundle on the Electron mock. */
 export async function startOnStandIn(options: DesktopOptions = {}): Promise<Desktop> {
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'gatehouse-desktop-')))
   const child = start(home, options.args ?? [], options.env ?? {})
@@ -75,10 +75,10 @@ function start(home: string, args: readonly string[], env: Readonly<Record<strin
   })
 }
 
-/** One process of the program, and the channel to it. */
+/** An app process and its IPC channel. */
 class Running {
   readonly ready: Promise<Extract<FromChild, { readonly type: 'ready' }>>
-  /** What was left; rejects when the process ended badly. */
+  /** Rejects if the process exits with a nonzero code. */
   readonly ended: Promise<Ending>
   readonly #child: ChildProcess
   readonly #waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
@@ -103,7 +103,7 @@ class Running {
       if (code === 0) ended.resolve(ending)
       else ended.reject(error)
     })
-    // Who waits for the end hears of it; nobody else must.
+    // Avoid an unhandled rejection if the test never awaits the exit.
     this.ended.catch(() => undefined)
   }
 

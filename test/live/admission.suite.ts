@@ -23,16 +23,16 @@ afterAll(async () => {
   await product?.stop()
 })
 
-/** Whether the value, as a person would read it, mentions all words. */
+/** Whether the value's JSON contains every substring. */
 const tells = (value: unknown, ...words: readonly string[]): boolean => {
   const text = JSON.stringify(value ?? null)
   return words.every(word => text.includes(word))
 }
 
-/** Makes a change and waits until it is seen, which must be within a second of the watch event. */
+/** Applies a change and reports how long it takes to appear, against a one-second budget. */
 async function within(id: string, change: () => Promise<void>, seen: Promise<unknown>): Promise<void> {
   await change()
-  // kubectl returns once the server stored the object: the watch event is on its way by then.
+  // kubectl returns after the object is stored, so the watch event is already in flight.
   const applied = performance.now()
   await seen
   const milliseconds = Math.round(performance.now() - applied)
@@ -58,7 +58,7 @@ it('a policy with two bindings and its parameter appears within a second, joined
 })
 
 it('type-check warnings stand at their expression, and only while they are of the current generation', async () => {
-  // Every value counts: a warning of the old expression must never stand at the new one.
+  // Check every update: a stale warning must never be attached to the new expression.
   const wrong: unknown[] = []
   const typoOf = (inventory: PolicyInventory) =>
     inventory.policies.find(({ policy }) => policy.name === 'typo')?.policy
@@ -113,7 +113,7 @@ it('a webhook with an expired CA names its expiry, and a Service of the same nam
     stream.until(value => tells(value, 'check.example.com')),
   )
   const isCheck = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
-  // The Service is looked for in its own namespace, and not found, once that namespace was listed.
+  // The Service is reported missing only after its namespace has been listed.
   const found = await stream.until(
     ({ webhooks }) => webhooks.find(isCheck)?.path.service?.state === 'missing',
   )
@@ -122,14 +122,14 @@ it('a webhook with an expired CA names its expiry, and a Service of the same nam
   expect(entry?.bundle?.certificates).toMatchObject([{ subject: 'CN=old-ca' }])
   expect(entry?.bundle?.certificates[0]?.notAfter).toBeLessThan(Date.now())
   expect(entry?.path.service?.ref).toMatchObject({ namespace: 'hooks', name: 'check' })
-  // The decoy of the same name, with endpoints of its own, lives in namespace other.
+  // The decoy Service in namespace `other` has the same name and its own endpoints.
   expect(entry?.path.service).toMatchObject({ slices: [], pods: [], total: 0 })
   expect(tells(entry, '"other"')).toBe(false)
   expect(entry?.problems.length).toBeGreaterThan(0)
   stream.close()
 })
 
-/** Base64 of a certificate authority that expired yesterday. */
+/** Returns a base64-encoded CA certificate that expired yesterday. */
 function expiredAuthority(name: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'expired-'))
   const openssl = (...args: readonly string[]) =>

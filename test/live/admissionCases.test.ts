@@ -18,7 +18,7 @@ let responses: Recording
 const core = readCases('core')
 const own = readCases('own')
 
-/** What is not as expected, in words, by the id of the case. */
+/** Mismatch descriptions by case ID. */
 interface Side {
   readonly server: ReadonlyMap<string, readonly string[]>
   readonly library: ReadonlyMap<string, readonly string[]>
@@ -61,7 +61,7 @@ function byCase(judge: (recorded: Recorded) => readonly string[]): ReadonlyMap<s
 
 const agrees = ({ id }: AdmissionCase): boolean => !found.server.has(id) && !found.library.has(id)
 
-/** For these, Gatehouse predicts the status code but uses its own words, because the server's name Go internals. */
+/** The server's messages for these name Go internals, so Gatehouse predicts only the status code. */
 const isDecoderError =
   /mutating-\w+\/(text-patch|truncated-patch|list-document|(other|unknown|no)-(kind|version))-/
 

@@ -1,4 +1,4 @@
-/** Manifests of public projects: what the library says of them, beside what the server does with them. */
+/** Compares predicted admission results with the API server's for manifests from public projects. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -43,7 +43,7 @@ beforeAll(async () => {
   const served = sampled(corpus, 3).map(each => ({ ...each, object: asServed(each.object) }))
   const isOffered = (each: CorpusObject) => creation(each, namespace, base.resources) !== null
   const first = await recorded(server, served.filter(isOffered), writer)
-  // Objects of kinds that the corpus defines need the definitions.
+  // Custom resources need their CRDs to be installed first.
   const definitions = sampled(definitionsOf(corpus), 3)
   await inParallel(definitions, 6, definition => writer.put(definition))
   const custom = [...served.filter(each => !isOffered(each)), ...customObjects(definitions)]
@@ -53,7 +53,7 @@ beforeAll(async () => {
   server.close()
 })
 
-/** What the server did with dry runs that create the objects, of those that it offers. */
+/** Records a dry-run create for each object whose kind the server serves. */
 async function recorded(
   server: ApiServer,
   sent: readonly CorpusObject[],
@@ -75,7 +75,7 @@ async function recorded(
   })
 }
 
-/** Kinds with rules of their own, of which not all are known here; objects of them that are wrong all over. */
+/** Objects with many errors, of kinds whose validation is only partially implemented. */
 const partly: ReadonlySet<string> = new Set([
   'kubernetes-api-testdata/v1-clusterrole.yaml#0',
   'kubernetes-api-testdata/v1-customresourcedefinition.yaml#0',

@@ -35,6 +35,6 @@ it('the library says of random requests what the server did with them', () => {
   for (const { request, texts } of found.slice(0, 3))
     console.log(`${request.id}\n${texts.join('\n')}\n${asCase(request, requestsPerCell)}`)
   expect(found.map(({ request, texts }) => `${request.id}: ${texts.join('\n')}`)).toEqual([])
-  // Some are left out where what they need was not made; most are sent.
+  // Some requests are skipped because their prerequisites could not be created.
   expect(count).toBeGreaterThan((cells * requestsPerCell) / 2)
 })

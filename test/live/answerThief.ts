@@ -1,4 +1,4 @@
-/** A way to a cluster on which answers get lost after the server has acted, and on which every write is counted. */
+/** An API server proxy that records writes and injects network faults. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { request } from 'node:https'
@@ -8,13 +8,13 @@ import type { Cluster } from '../cluster/harness/index.ts'
 
 export interface AnswerThief {
   readonly kubeconfig: string
-  /** Writes that reached the server, dry runs aside, as `METHOD path`. */
+  /** Writes that reached the server, excluding dry runs, as `METHOD path`. */
   readonly writes: string[]
-  /** The next write whose path holds this is carried out, and its connection cut before the answer. */
+  /** Forwards the next write whose URL contains `path`, then disconnects without responding. */
   stealNext(path: string): void
-  /** The next write whose path holds this never arrives: its connection is cut. */
+  /** Disconnects the next write whose URL contains `path` without forwarding it. */
   dropNext(path: string): void
-  /** The next write waits before the server gets it. */
+  /** Leaves the next matching write pending without forwarding it. */
   holdNext(path: string, held: () => void): void
   stop(): void
 }

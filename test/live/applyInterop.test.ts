@@ -1,4 +1,4 @@
-/** Gatehouse taking turns with real kubectl and Helm on the same objects. */
+/** Alternates writes from Gatehouse, kubectl and Helm on the same objects. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'

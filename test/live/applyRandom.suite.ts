@@ -1,4 +1,4 @@
-/** Server-side apply as it is predicted here, held against the dry run of a real server. */
+/** Compares predicted server-side apply results with dry runs on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { consentTo } from '#main/cluster/session/index.ts'
 import { serverPath } from '#shared/apiserver/apply/pathText.ts'
@@ -16,7 +16,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.APPLY_SEED ?? 20_260)
 const count = Number(process.env.APPLY_COUNT ?? (isSoak ? 200 : 60))
-/** Dry runs of one object between two real writes to it. */
+/** The number of dry runs for each object. */
 const editsOfObject = 10
 
 let test: EngineUnderTest
@@ -94,7 +94,7 @@ async function shapeOf({ apiVersion, kind }: KubeObject): Promise<Shape> {
   return made
 }
 
-/** The object as the server would show it: defaults in, and nothing of what it counts by itself. */
+/** Applies defaults and removes server-managed fields, for comparison. */
 function shown(object: KubeObject): unknown {
   const { group, version } = parseApiVersion(object.apiVersion)
   const plain = JSON.parse(JSON.stringify(object)) as Record<string, unknown>
@@ -110,7 +110,7 @@ function shown(object: KubeObject): unknown {
   return withoutNothing({ ...rest, metadata: kept })
 }
 
-/** The one default that the definition of things declares. */
+/** Applies the only default that the Thing CRD declares. */
 function withThingDefaults(thing: Record<string, unknown>): Record<string, unknown> {
   const { spec } = thing as { readonly spec?: { readonly ports?: readonly object[] } }
   if (!Array.isArray(spec?.ports)) return thing
@@ -119,7 +119,7 @@ function withThingDefaults(thing: Record<string, unknown>): Record<string, unkno
 
 const versionOf = ({ metadata }: KubeObject): string | undefined => metadata.resourceVersion
 
-/** Who owns which fields; times aside, which differ by when each side looked. */
+/** Returns the sorted managedFields without timestamps. */
 function ownersOf({ metadata }: KubeObject): unknown {
   const entries = (metadata.managedFields ?? []).map(({ time: _time, ...entry }) => entry)
   const name = ({ manager, operation, subresource }: (typeof entries)[number]): string =>
@@ -127,7 +127,7 @@ function ownersOf({ metadata }: KubeObject): unknown {
   return entries.sort((a, b) => (name(a) < name(b) ? -1 : 1))
 }
 
-/** Empty mappings and lists, which some storages drop. */
+/** Removes nulls, empty maps and empty lists, which some storage backends drop. */
 function withoutNothing(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNothing)
   if (typeof value !== 'object' || value === null) return value
@@ -141,7 +141,9 @@ function withoutNothing(value: unknown): unknown {
   )
 }
 
-/** Paths and managers of a refusal, from its message. Source: apimachinery, managedfields/internal/conflict.go. */
+/**
+ * Parses paths and managers from a conflict error. See managedfields/internal/conflict.go in apimachinery.
+ */
 function conflictsIn({ message }: AppError): readonly string[] {
   const found: string[] = []
   let manager = ''

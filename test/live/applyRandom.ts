@@ -1,11 +1,11 @@
-/** Random configurations of several kinds, and who writes them. */
+/** Generates random apply configurations for several kinds. */
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Draw } from './patchRandom.ts'
 
 export const namespace = 'apply'
 export const managers = ['alpha', 'beta', 'gatehouse'] as const
 
-/** A custom kind that has every way in which lists and mappings are merged. */
+/** A CRD that uses every list and map merge strategy. */
 export const thingDefinition = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',

@@ -7,18 +7,15 @@ import { ExpressionWriter } from './celRandom.ts'
 import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'
 
-/**
- * The server’s own environment, built by `node test/cluster/build.mjs cel`. Without it there is nothing
- * to compare with.
- */
+/** The upstream CEL environment, built by `node test/cluster/build.mjs cel`. */
 const binary = oraclePath('cel')
 
-/** The oracle takes 4 ms an expression, and more where it is not alone; a file has up to 3,000. */
+/** The oracle takes at least 4 ms per expression, and a file has up to 3,000. */
 const patience = 600_000
 
 const { text, value } = caseObject()
 
-/** Where each expression differs from the oracle; empty for those that agree. */
+/** Returns the differences from the oracle for each expression. */
 function compared(questions: readonly Question[]): readonly (readonly string[])[] {
   const answers = askOracle(binary, text, questions)
   return questions.map(({ expr, version, isNew }, at) => {
@@ -37,7 +34,7 @@ const unexpected = (questions: readonly Question[], found: readonly (readonly st
     found[at]?.length ? [`${expr} [${version}]\n${found[at].join('\n')}`] : [],
   )
 
-/** Microseconds of one run in the quickest of some rounds: others use the machine too. */
+/** Returns the microseconds per call in the fastest round, to reduce noise from machine load. */
 function microseconds(runs: number, run: () => unknown): number {
   let best = Number.POSITIVE_INFINITY
   for (let round = 0; round < 20; round++) {

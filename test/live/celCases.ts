@@ -1,20 +1,20 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** An expression of the case files, and the server it is for. */
+/** An expression from a case file, with the server version that it targets. */
 export interface Case {
   readonly expr: string
   /** Compatibility version of the server, e.g. `1.36`. */
   readonly version: string
-  /** True for an expression that is being written: what is newer than the version is unknown. */
+  /** True for a new (not stored) expression, which cannot use features newer than `version`. */
   readonly isNew: boolean
-  /** File without its ending. */
+  /** The case file's name without its extension. */
   readonly file: string
 }
 
 export const caseFolder = join(import.meta.dirname, '../cases/cel')
 
-/** Files of the language itself; those of the Kubernetes libraries begin with `k8s-`. */
+/** Lists the core CEL case files, excluding those for Kubernetes libraries (`k8s-*`). */
 export function coreFiles(): readonly string[] {
   return readdirSync(caseFolder)
     .filter(name => name.endsWith('.txt') && !name.startsWith('k8s-') && !name.startsWith('known'))
@@ -23,8 +23,10 @@ export function coreFiles(): readonly string[] {
 }
 
 /**
- * Reads a file: an expression a line, `# …` comments, `@values NAME a | b` the values of `{NAME}`,
- * `@server VERSION [new]` the server of the lines below, `@json "…"` an expression of several lines.
+ * Parses a case file. Each line is an expression, a `#` comment or a directive:
+ * - `@values NAME a | b` defines the values of `{NAME}`.
+ * - `@server VERSION [new]` sets the server version for the following lines.
+ * - `@json "…"` is a multiline expression.
  */
 export function readCases(file: string): readonly Case[] {
   const values = new Map<string, readonly string[]>()
@@ -46,7 +48,7 @@ export function readCases(file: string): readonly Case[] {
   return cases
 }
 
-/** A line for every combination of the values it names; a name used twice stands for two choices. */
+/** Expands placeholders into every combination. Repeated placeholders vary independently. */
 function expand(line: string, values: ReadonlyMap<string, readonly string[]>): readonly string[] {
   for (const [name, choices] of values) {
     const at = line.indexOf(`{${name}}`)
@@ -59,7 +61,7 @@ function expand(line: string, values: ReadonlyMap<string, readonly string[]>): r
   return [line]
 }
 
-/** Expressions that are known to differ, each with its reason: `# reason` stands above them. */
+/** Maps expressions with known differences to the reason in the preceding `#` comment. */
 export function knownDifferences(): ReadonlyMap<string, string> {
   const known = new Map<string, string>()
   let reason = ''
@@ -69,7 +71,7 @@ export function knownDifferences(): ReadonlyMap<string, string> {
   return known
 }
 
-/** The object that expressions are about; whole numbers that a double cannot hold are bigints. */
+/** Reads the input object. Integers outside the safe range are parsed as bigints. */
 export function caseObject(): { readonly text: string; readonly value: unknown } {
   const text = readFileSync(join(caseFolder, 'object.json'), 'utf8')
   const revive = (_key: string, value: unknown, context?: { readonly source?: string }): unknown =>

@@ -16,7 +16,7 @@ import {
 } from '#shared/cel/values/value.ts'
 import { runOracle } from './oracleCache.ts'
 
-/** What becomes of an expression, as the oracle writes it (test/cluster/cel). */
+/** The result of an expression, in the Go oracle's output format. */
 export interface Answer {
   readonly issues?: string
   readonly type?: string
@@ -25,17 +25,14 @@ export interface Answer {
   readonly cost: number
 }
 
-/** An expression, for a server of a version; `isNew` as for one that is being written. */
+/** An expression and a server version. `isNew` is true for an expression that is not yet stored. */
 export interface Question {
   readonly expr: string
   readonly version: string
   readonly isNew: boolean
 }
 
-/**
- * Asks the server’s own environment about expressions on one object, which is given as its text, since
- * numbers may be larger than ours; an answer for each question, in their order.
- */
+/** Evaluates expressions with the Go oracle. `object` is JSON text, to preserve large integers. */
 export function askOracle(binary: string, object: string, questions: readonly Question[]): readonly Answer[] {
   const flat = object.replaceAll(/\n\s*/g, '')
   const input = questions
@@ -50,7 +47,7 @@ export function askOracle(binary: string, object: string, questions: readonly Qu
     .map(line => JSON.parse(line) as Answer)
 }
 
-/** What becomes of an expression here, in the same form. */
+/** Evaluates an expression locally and returns the result in the oracle's format. */
 export function ownAnswer(compiled: Compiled, evaluate: (compiled: Compiled) => Evaluation): Answer {
   if (compiled.issues.length > 0) return { issues: compiled.message, cost: 0 }
   const { result, cost } = evaluate(compiled)
@@ -60,7 +57,7 @@ export function ownAnswer(compiled: Compiled, evaluate: (compiled: Compiled) => 
     : { type, value: shown(result), cost }
 }
 
-/** Parts in which two answers differ; empty where they agree. */
+/** Describes each field that differs between two results. */
 export function differences(wanted: Answer, own: Answer): readonly string[] {
   if (wanted.issues !== undefined || own.issues !== undefined)
     return wanted.issues === own.issues ? [] : [`issues: ${wanted.issues}\n  but ours: ${own.issues}`]
@@ -87,7 +84,7 @@ function shown(value: Value): unknown {
   return { opaque: typeNameOf(value), text: String(value) }
 }
 
-/** Sorted by key: a map has no order. */
+/** Sorts entries by key, because CEL maps are unordered. */
 function entries(map: MapValue): readonly unknown[] {
   const order = (one: unknown, other: unknown): number =>
     JSON.stringify(one) < JSON.stringify(other) ? -1 : 1

@@ -14,12 +14,12 @@ const variables = new Map([
   ['authorizer', authorizerType],
 ])
 
-/** What a release has that knows everything. */
+/** A minor version high enough to enable every library. */
 const newest = 99
 
 const environments = new Map<number, Environment>()
 
-/** The environment of policies as a server of a version has it. */
+/** Returns the policy environment for a server version. */
 export function environmentOf(version: string, isNew: boolean): Environment {
   const minor = isNew ? Number(version.split('.')[1]) : newest
   const known = environments.get(minor)
@@ -34,7 +34,7 @@ export function environmentOf(version: string, isNew: boolean): Environment {
   return made
 }
 
-/** Evaluates on an object; the other variables are null, as the oracle has them. */
+/** Evaluates against `object`. The other variables are null, as in the oracle. */
 export function evaluateOn(object: unknown, compiled: Compiled): Evaluation {
   const known = fromJson(object)
   const resolve = (name: string) => (name === 'object' ? known : variables.has(name) ? null : undefined)

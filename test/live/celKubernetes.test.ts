@@ -1,4 +1,4 @@
-/** What Kubernetes adds to the expression language, held against the server’s own environment. */
+/** Compares the Kubernetes CEL libraries with the upstream implementation. */
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { caseFolder } from './celCases.ts'

@@ -15,7 +15,7 @@ import { caseFolder } from './celCases.ts'
 import { type Answer, differences, ownAnswer } from './celCompare.ts'
 import { runOracle } from './oracleCache.ts'
 
-/** One thing that the oracle’s authorizer allows; what is absent allows only the empty value. */
+/** An allow rule for the oracle's authorizer. An omitted field matches only the empty string. */
 interface Allowed {
   readonly verb: string
   readonly path?: string
@@ -26,17 +26,17 @@ interface Allowed {
   readonly name?: string
 }
 
-/** What an expression of the Kubernetes files is asked with; `#! {…}` changes it for the lines below. */
+/** An expression and its inputs. In a case file, `#! {…}` sets the inputs for the following lines. */
 export interface KubernetesCase {
   readonly expr: string
   readonly version?: string
   readonly new?: boolean
   readonly patch?: boolean
-  /** A request that leaves out whatever may be left out, of a resource that is in no namespace. */
+  /** Use a cluster-scoped request with all optional fields omitted. */
   readonly bare?: boolean
   readonly variables?: readonly { readonly name: string; readonly expression: string }[]
   readonly allow?: readonly Allowed[]
-  /** Schema of a rule; `object` and `oldObject` are then `self` and `oldSelf`. */
+  /** If set, this is a CRD validation rule, and `object` and `oldObject` are `self` and `oldSelf`. */
   readonly schema?: unknown
   readonly root?: boolean
   readonly object?: unknown
@@ -102,7 +102,7 @@ const namespace = {
   },
 }
 
-/** Asks the server’s own environment; an answer for each case, in their order. */
+/** Evaluates the cases with the Go oracle and returns the results in order. */
 export function askKubernetes(binary: string, cases: readonly KubernetesCase[]): readonly Answer[] {
   const input = cases
     .map(one => JSON.stringify(one.schema === undefined ? policyQuestion(one) : one))
@@ -121,7 +121,6 @@ const policyQuestion = (one: KubernetesCase): unknown => ({
   ...one,
 })
 
-/** What becomes of a case here. */
 export const answerKubernetes = (one: KubernetesCase): Answer =>
   one.schema === undefined ? policyAnswer(one) : ruleAnswer(one)
 
@@ -150,7 +149,7 @@ function policyAnswer(one: KubernetesCase): Answer {
   })
 }
 
-/** Patches are of one of two types; the other one is asked for where the first is refused. */
+/** Compiles a patch as a JSON patch first, and falls back to an apply configuration. */
 function compiledIn(policy: PolicyCompiler, one: KubernetesCase): Compiled {
   const compiled = policy.compile(one.patch === true ? 'jsonPatch' : 'variable', one.expr)
   return compiled.message.startsWith('must evaluate to list')
@@ -185,7 +184,7 @@ function answerTo(question: AuthorizationQuestion, allow: readonly Allowed[]): A
     : { decision: 'noOpinion', reason: 'it is not on the list' }
 }
 
-/** Types whose values the oracle prints as Go does, addresses and all. */
+/** Types whose text cannot be compared, because the oracle prints Go pointer addresses. */
 const withoutText = /authorization|NamedFormat|^Object|JSONPatch|kubernetes\.variables/
 
 function withoutTexts(value: unknown): unknown {

@@ -1,4 +1,4 @@
-/** Numbers that look random and are the same for the same seed (mulberry32). */
+/** Creates a seeded pseudorandom number generator (mulberry32). */
 export function randomOf(seed: number): () => number {
   let state = seed >>> 0
   return () => {
@@ -57,17 +57,17 @@ const infix: readonly string[] = ['+', '-', '*', '/', '%', '==', '!=', '<', '<='
 const quantifiers = ['all', 'exists', 'exists_one', 'filter', 'map'] as const
 const zones = ["'UTC'", "'Europe/Berlin'", "'-03:30'"]
 
-/** Writes expressions: mostly of fitting types, now and then not. */
+/** Generates random CEL expressions, most of which are well typed. */
 export class ExpressionWriter {
   readonly #random: () => number
-  /** Variables of the macros around. */
+  /** Variables bound by the enclosing macros. */
   readonly #variables: string[] = []
 
   constructor(seed: number) {
     this.#random = randomOf(seed)
   }
 
-  /** @param depth how deep operators may be nested */
+  /** @param depth the maximum nesting depth of operators */
   expression(depth = 4): string {
     return this.#of(this.#pick(kinds), depth)
   }
@@ -89,7 +89,7 @@ export class ExpressionWriter {
     return this.#chance(0.12) ? this.#anyway(kind, depth - 1) : this.#operation(kind, depth - 1)
   }
 
-  /** Forms that are there for every type. */
+  /** Generates an expression form that works for any type. */
   #anyway(kind: Kind, depth: number): string {
     switch (Math.floor(this.#random() * 6)) {
       case 0:

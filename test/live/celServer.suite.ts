@@ -1,4 +1,4 @@
-/** Expressions of the case files in policies of a real server: what it says of them, and what the library does. */
+/** Runs the case file expressions in policies on a real API server and compares with the library. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { readBase } from '../admission/base.ts'
@@ -61,7 +61,7 @@ it('values and errors of expressions are those of the server, and it refuses wha
   expect(all.length).toBeGreaterThanOrEqual(150)
 })
 
-/** Warnings that only one side has. */
+/** Returns the warnings that only the server or only the library produces. */
 async function differingValues(): Promise<readonly string[]> {
   const groups = [...Map.groupBy(accepted, ({ policy }) => policy).keys()]
   const found = await inParallel(groups, 6, async policy => {
@@ -79,7 +79,7 @@ async function differingValues(): Promise<readonly string[]> {
   return found.flat()
 }
 
-/** Policies whose refusal reads differently. */
+/** Returns the rejection messages that differ between the server and the library. */
 async function differingRefusals(): Promise<readonly string[]> {
   const policies = policiesOf(refused).filter(({ kind }) => kind.endsWith('Policy'))
   const found = await inParallel(policies, 6, async object => {

@@ -1,4 +1,4 @@
-/** The command line, from the checkout and from the npm package. */
+/** Tests the CLI, both from the checkout and from the npm package. */
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({

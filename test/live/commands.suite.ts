@@ -1,4 +1,4 @@
-/** The command line beside kubectl on the same cluster. */
+/** Compares the CLI with kubectl on the same cluster. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ import { parsePrinted, sameRows } from './printed.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
-/** Kinds that say something new of the command line: age columns, wide columns, no namespace, a custom kind. */
+/** These cover age columns, wide columns, cluster-scoped kinds and custom resources. */
 const printedKinds = [
   'pods',
   'services',
@@ -24,7 +24,7 @@ const printedKinds = [
 ]
 
 let cluster: Cluster
-/** A kubeconfig of two contexts, `first` and `second`, of the same cluster. */
+/** Has two contexts, `first` and `second`, for the same cluster. */
 let both: string
 
 beforeAll(async () => {
@@ -43,7 +43,7 @@ beforeAll(async () => {
 const gatehouse = (...args: readonly string[]) =>
   runCli(args, { home: cluster.dir, env: { KUBECONFIG: both } })
 
-/** Both at once, so that ages are told at nearly the same moment. */
+/** Runs `get` in both tools concurrently, so that the printed ages are close. */
 async function askBoth(...args: readonly string[]) {
   const from = Date.now()
   const [ours, theirs] = await Promise.all([gatehouse('get', ...args), cluster.kubectl(['get', ...args])])

@@ -1,4 +1,4 @@
-/** Who is contacted, and when: nobody before a context is opened, and then its own server alone. */
+/** No server may be contacted until a context is opened, and then only that context's server. */
 
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer, type Server, type Socket } from 'node:net'
@@ -19,7 +19,7 @@ let cluster: Cluster
 let product: Running
 let folder: string
 let runs: string
-/** Accepts connections, counts them, and never says a word. */
+/** Accepts and counts connections, but never responds. */
 let silent: Server
 let contacts = 0
 const heldOpen = new Set<Socket>()
@@ -53,7 +53,7 @@ const credential = JSON.stringify({
   status: { token: 'admin-token' },
 })
 
-/** An exec plugin that notes each of its runs with the name it was given. */
+/** Writes an exec plugin that logs its first argument on each run. */
 async function writePlugin(name: string, body: string): Promise<void> {
   await writeFile(join(folder, name), `#!/bin/sh\necho "$1" >> '${runs}'\n${body}\n`, { mode: 0o755 })
 }
@@ -83,7 +83,7 @@ const silentServer = (): object => ({
 })
 const realServer = (): object => ({ server: cluster.server, 'certificate-authority': cluster.caFile })
 
-/** Contexts that lead to the silent server; the first file has those that the tests open. */
+/** Writes contexts that point to the silent server. The first file also has the special cases. */
 async function writeFileOf(index: number): Promise<string> {
   const special = [
     { name: 'real', server: realServer(), user: exec('plugin', 'real') },

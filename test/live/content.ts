@@ -1,7 +1,7 @@
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './leftovers.ts'
 
-/** Objects that give the lists of many kinds something to show, in two versions: before and after changes. */
+/** Fixture objects of many kinds, in two versions: before and after a set of changes. */
 
 interface Version {
   readonly replicas: number
@@ -15,7 +15,7 @@ const versions: Readonly<Record<'before' | 'after', Version>> = {
   after: { replicas: 3, host: 'b.example.com', oil: 'olive', value: 2000 },
 }
 
-/** Names that only the first version has; they are to be deleted on the way to the second. */
+/** Objects that exist only in the `before` version and must be deleted to reach `after`. */
 export const goneAfter = ['configmap/leaves', 'service/leaves', 'ingress/leaves', 'lantern/leaves']
 
 export function contentOf(name: 'before' | 'after'): string {
@@ -24,7 +24,7 @@ export function contentOf(name: 'before' | 'after'): string {
   return [...leaving.flatMap(object => namespaced(object, version)), ...clusterWide(version)].join('\n---')
 }
 
-/** What must be there before the content: its namespace, and the kind Lantern. */
+/** The namespace and the Lantern CRD, which must be applied first. */
 export const definitions = [
   `
 apiVersion: v1
@@ -170,7 +170,7 @@ spec: {controller: example.com/web}`,
   ]
 }
 
-/** Makes the first version of the content. */
+/** Applies the `before` version of the fixtures. */
 export async function fill(cluster: Cluster): Promise<void> {
   await cluster.apply(definitions)
   // Discovery lists a CRD some time after the CRD is Established.
@@ -178,7 +178,7 @@ export async function fill(cluster: Cluster): Promise<void> {
   await cluster.apply(contentOf('before'))
 }
 
-/** Kinds of as many groups as the content, and the cluster itself, have objects of. */
+/** Kinds from many API groups that have objects in the seeded cluster. */
 export const comparedKinds = [
   { group: '', version: 'v1', resource: 'pods' },
   { group: '', version: 'v1', resource: 'services' },

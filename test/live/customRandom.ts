@@ -4,7 +4,7 @@ type Schema = { [name: string]: Value }
 
 const fieldNames = ['a', 'b', 'c', 'd']
 
-/** A structural schema of a custom resource, with checks, defaults and rules. */
+/** Generates a structural CRD schema with constraints, defaults and validation rules. */
 export function anyDefinition(draw: Draw): Schema {
   return {
     type: 'object',
@@ -238,7 +238,10 @@ function withRules(draw: Draw, schema: Schema, rules: readonly string[]): Schema
   return { ...schema, 'x-kubernetes-validations': [rule] }
 }
 
-/** A value that mostly goes with a schema. @param oddity one in how many nodes does not */
+/**
+ * Generates a value that mostly conforms to the schema.
+ * @param invalidOneIn about one in this many nodes ignores the schema; 0 for none
+ */
 export function valueUnder(draw: Draw, schema: Value, oddity: number): Value {
   const fields = schema as Schema
   if (oddity > 0 && draw.isOneIn(oddity)) return anyValue(draw, 2)
@@ -272,7 +275,7 @@ function objectUnder(draw: Draw, schema: Schema, oddity: number): Value {
   return object
 }
 
-/** What changes now and then: one branch of the value is drawn anew. */
+/** Returns a copy of the value with random branches regenerated. */
 export function changed(draw: Draw, schema: Value, value: Value, oddity: number): Value {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return draw.isOneIn(3) ? valueUnder(draw, schema, oddity) : value

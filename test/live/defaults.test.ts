@@ -14,10 +14,7 @@ import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'
 import { runOracle } from './oracleCache.ts'
 
-/**
- * The server’s own types, built by `node test/cluster/build.mjs defaults`. Without them there is nothing
- * to compare with.
- */
+/** The upstream Go types, built by `node test/cluster/build.mjs defaults`. */
 const binary = oraclePath('defaults')
 const generated = join(import.meta.dirname, '../../shared/apiserver/defaults/builtIn.gen.json')
 
@@ -30,14 +27,14 @@ const random = (of: number, oddShare = 0): readonly DefaultsQuestion[] => {
   return Array.from({ length: of }, (_, at) => writer.object(at))
 }
 
-/** What the server sets to the time of the request is an assumption here. */
+/** Removes `timeAdded`, which the server sets to the current time. */
 function withoutClock(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), function (this: unknown, key, inner) {
     return key === 'timeAdded' ? undefined : inner
   })
 }
 
-/** Where each object differs from what the server makes of it; empty where it does not. */
+/** Returns the differences from the oracle for each object. */
 function compared(questions: readonly DefaultsQuestion[]): readonly (readonly string[])[] {
   const answers = askDefaults(binary, questions)
   return questions.map((question, at) => {
@@ -58,7 +55,7 @@ const unexpected = (questions: readonly DefaultsQuestion[], found: readonly (rea
 
 const groupOf = (apiVersion: string) => (apiVersion.includes('/') ? apiVersion.split('/')[0] : '')
 
-/** Autoscalers of version 1 with all that only version 2 has, in annotations. */
+/** Generates autoscaling/v1 HPAs that carry v2-only fields in annotations. */
 function oldAutoscalers(): readonly DefaultsQuestion[] {
   const old = { group: 'autoscaling', version: 'v1', kind: 'HorizontalPodAutoscaler' }
   return random(count).flatMap(({ apiVersion, kind, object }) => {
@@ -68,7 +65,7 @@ function oldAutoscalers(): readonly DefaultsQuestion[] {
   })
 }
 
-/** Each object in each other version of its kind, from what the server decodes to itself. */
+/** Pairs each object with every other version of its kind. Skips objects that change when defaulted twice. */
 function conversions(questions: readonly DefaultsQuestion[]): readonly Required<DefaultsQuestion>[] {
   return questions.flatMap(question => {
     const kind = kindOf(question)
@@ -174,7 +171,7 @@ describe('built-in objects beside the server’s own types', () => {
     timeout: patience,
   }, () => {
     const stdout = runOracle(binary, '', ['types'])
-    // Written anew by: node test/cluster/build.mjs defaults && test/cluster/bin/defaults types > FILE
+    // To regenerate: node test/cluster/build.mjs defaults && test/cluster/bin/defaults types > FILE
     expect(stdout === readFileSync(generated, 'utf8')).toBe(true)
   })
 

@@ -6,7 +6,7 @@ import { isBuiltIn } from '#shared/apiserver/defaults/decode.ts'
 import { sharedFolder } from '../support/sharedFolder.ts'
 import { type DefaultsQuestion, kindOf } from './defaultsOracle.ts'
 
-/** Manifests of public projects, kept beside the checkout. */
+/** Manifests from public projects, stored outside the repository. */
 const corpus = join(sharedFolder, 'corpus')
 export const hasCorpus = existsSync(corpus)
 

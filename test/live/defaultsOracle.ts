@@ -1,7 +1,7 @@
 import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import { runOracle } from './oracleCache.ts'
 
-/** An object to decode, and the version to convert it to where one is given. */
+/** An object to decode and, if `to` is set, convert to another version. */
 export interface DefaultsQuestion {
   readonly apiVersion: string
   readonly kind: string
@@ -14,7 +14,7 @@ export interface DefaultsAnswer {
   readonly error?: string
 }
 
-/** What the server’s own types make of objects (test/cluster/defaults); an answer for each, in their order. */
+/** Decodes and defaults objects with the upstream Go types. Results are in input order. */
 export function askDefaults(
   binary: string,
   questions: readonly DefaultsQuestion[],
@@ -31,7 +31,7 @@ export function kindOf({ apiVersion, kind }: { apiVersion: string; kind: string 
   return { group: apiVersion.slice(0, Math.max(0, slash)), version: apiVersion.slice(slash + 1), kind }
 }
 
-/** Where two values differ, as `path: ours ≠ theirs`; at most some of them. */
+/** Lists up to five differences between two values, as `path: ours ≠ theirs`. */
 export function differencesOf(
   ours: unknown,
   theirs: unknown,

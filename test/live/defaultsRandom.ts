@@ -49,7 +49,7 @@ const quantities: readonly Json[] = [
   ],
   ...[2, 0.5, 0, 1000, 1.25, 4096],
 ]
-/** Smaller than a thousandth: rounded up in lists of resources. */
+/** Quantities with sub-milli precision, which resource lists round up. */
 const tiny: readonly Json[] = ['1n', '100u', '1500u', '0.0001', '999999n', '1.0001', '-100u']
 const times = [
   '2026-01-02T03:04:05Z',
@@ -93,7 +93,7 @@ const images: readonly Json[] = [
   ],
 ]
 
-/** Values that decide about defaults, by the name of their field. */
+/** Values that affect defaulting, by field name. */
 const telling: ReadonlyMap<string, readonly Json[]> = new Map(
   Object.entries({
     type: [
@@ -173,7 +173,7 @@ const usual = new Set([
   ],
 ])
 
-/** Of many alternatives one or none is there. */
+/** Union-like structs, which normally have at most one field set. */
 const sparse = new Set(['Volume', 'PersistentVolumeSpec'])
 
 const odd: readonly Json[] = [
@@ -195,13 +195,13 @@ const odd: readonly Json[] = [
 ]
 
 /**
- * Objects of built-in kinds with anything in them that decodes, the same for the same seed; and with some
- * share of values that may not.
+ * Generates seeded random objects of built-in kinds. `invalidRate` is the fraction of values that may fail to
+ * decode.
  */
 export class ObjectWriter {
   readonly #random: () => number
   readonly #kinds = builtInKinds()
-  /** Those with rules of their own, and used most. */
+  /** The most common kinds and those with special defaulting rules. */
   readonly #usual = this.#kinds.filter(({ kind }) => usual.has(kind))
 
   readonly #oddShare: number
@@ -225,7 +225,7 @@ export class ObjectWriter {
 
   #struct(name: string, depth: number, share: number): Json {
     const made: Record<string, Json> = {}
-    // Schemas are within schemas.
+    // JSONSchemaProps is recursive.
     if (depth > 14) return made
     const within = sparse.has(name) ? share / 10 : depth > 6 ? share / 3 : share
     for (const { name: field, type } of structOf(name).fields) {

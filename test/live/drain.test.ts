@@ -1,4 +1,4 @@
-/** Draining a node: what will not move is said before, budgets are respected, and what is held is told. */
+/** Node drains: previewing blocked Pods, respecting PDBs and reporting progress. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
@@ -49,7 +49,7 @@ metadata: {name: ${ns}}
 ---
 ${[
   { name: 'web', replicas: 3, budget: 'minAvailable: 2' },
-  // Its next pods fit nowhere else, so that the budget holds the second one.
+  // Its replacements cannot be scheduled elsewhere, so the PDB blocks the second eviction.
   {
     name: 'tight',
     replicas: 2,
@@ -223,10 +223,10 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
   const ended = await run.over()
   expect(ended).toMatchObject({ phase: 'cancelled', canResume: true })
   expect(at(await test.get(node('node-1')), 'spec', 'unschedulable')).toBe(true)
-  // The server refuses the eviction for now, which is a reason to wait and none to give up.
+  // The eviction is blocked only temporarily, so it stays in the retry plan.
   const rest = await test.engine.handlers['writes.planRetry']({ run: run.id }, new AbortController().signal)
   expect(names(rest)).toEqual(['tight'])
-  // What was made anew elsewhere was not driven out again.
+  // Replacement Pods on other nodes were not evicted.
   expect((await podsOf('web')).map(({ metadata }) => metadata.uid).sort()).toEqual(
     after.map(({ metadata }) => metadata.uid).sort(),
   )
@@ -242,7 +242,7 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
-  // Trying again evicts nothing that was not permitted, and the run is not done while pods are left.
+  // A retry still skips the blocked Pods, and the run fails because they remain.
   const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
   figure('operations.drainBlocked', blocked.length, 'pods', '6')
   expect([resumed.phase, blocked.join()]).toEqual([

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 
-/** Writes that are tried on a real server and on the one in memory, and what of the answers has to be equal. */
+/** Dry-run requests whose responses must match between a real API server and the in-memory one. */
 
 export interface Answer {
   readonly status: number
@@ -8,11 +8,10 @@ export interface Answer {
   readonly text: string
 }
 
-export /** A request that would change something. */
-interface Write {
+export interface Write {
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   readonly path: string
-  /** A text is sent as it is. */
+  /** A string is sent without JSON encoding. */
   readonly body?: unknown
   readonly type?: string
   readonly headers?: Record<string, string>
@@ -63,7 +62,7 @@ const container = (fields: object) => ({
 })
 
 type Case = readonly [what: string, write: Write, except?: 'message']
-/** Dry runs of every verb, sound and not; `message` where the texts need not be equal. */
+/** Valid and invalid requests for every verb. `message` marks cases whose error text may differ. */
 export const dryRunCases: readonly Case[] = [
   ['a new object', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('tried') }],
   ['one that is there', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('feature-flags') }],
@@ -374,7 +373,7 @@ export const dryRunCases: readonly Case[] = [
 ]
 
 const token = /^kube-api-access-[a-z0-9]{5}$/
-/** What both write anew, or count for themselves, is compared by being there. */
+/** Replaces server-generated values with placeholders, so that only their presence is compared. */
 const comparable = (value: unknown, name = ''): unknown => {
   if (['uid', 'creationTimestamp', 'deletionTimestamp', 'resourceVersion'].includes(name))
     return value === undefined || value === null ? value : 'set'
@@ -391,7 +390,6 @@ const comparable = (value: unknown, name = ''): unknown => {
       ]),
   )
 }
-/** What of an answer has to be equal. */
 export const seen = (answer: Answer, except: string): object => {
   const body = JSON.parse(answer.text) as Record<string, unknown>
   const { code, reason } = body

@@ -1,4 +1,4 @@
-/** Dumps that kubectl makes of a real cluster, opened again: the rows are those that kubectl printed. */
+/** Snapshots exported from a real cluster must show the same rows that kubectl printed. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -14,13 +14,13 @@ const runCli = warmCli()
 /** The server sorts FlowSchemas by precedence. An autoscaler without metrics keeps changing. */
 const apart = new Set(['flowschemas.flowcontrol.apiserver.k8s.io', 'horizontalpodautoscalers.autoscaling'])
 const kinds = comparedKinds.map(kindName).filter(kind => !apart.has(kind))
-/** What `kubectl cluster-info dump` holds of them. */
+/** The kinds that `kubectl cluster-info dump` includes. */
 const clusterInfoKinds = ['pods', 'services', 'nodes', 'events', 'deployments.apps']
 
 let cluster: Cluster
 let folder: string
 
-/** What kubectl printed at the moment of a dump. */
+/** The tables that kubectl printed when a snapshot was taken. */
 interface Moment {
   readonly at: number
   readonly kinds: readonly string[]
@@ -68,14 +68,14 @@ function withoutEmptyNamespace({ header, rows }: Printed): Printed {
   return { header: header.slice(start), rows: rows.map(row => row.slice(start)) }
 }
 
-/** The first difference of each table that has one. */
+/** Returns the first difference in each table. */
 function differences(ours: readonly Printed[], theirs: readonly Printed[], span: number): string[] {
   return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, index) =>
     sameRows(ours[index] ?? nothing, theirs[index] ?? nothing, span).slice(0, 1),
   ).flat()
 }
 
-/** Repeats the dump until the cluster does not change while it runs. */
+/** Repeats the export until the cluster does not change while it runs. */
 async function atOneMoment(name: string, of: readonly string[], dump: () => Promise<void>): Promise<void> {
   const print = async () => parseTables((await kubectl(getArgs(of))).stdout)
   let before = await print()
@@ -98,7 +98,7 @@ async function write(name: string, content: string | Uint8Array): Promise<void> 
   await writeFile(file, content)
 }
 
-/** As `oc adm inspect` lays its files out. */
+/** Writes the objects in the directory layout of `oc adm inspect`. */
 async function mustGather(list: string): Promise<void> {
   const { items } = JSON.parse(list) as {
     readonly items: readonly {

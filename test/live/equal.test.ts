@@ -1,4 +1,4 @@
-/** Lists against kubectl's, cell by cell, before and after all that may come between. */
+/** Compares lists with kubectl cell by cell, before and after changes and connection faults. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
@@ -33,7 +33,7 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-/** Compares every kind, two at a time: each asks a kubectl of its own. */
+/** Compares every kind, with two kubectl processes at a time. */
 async function compareAll(id: string): Promise<void> {
   const found: string[] = []
   let equal = 0
@@ -65,7 +65,7 @@ it('lists equal what kubectl prints: columns, names, counts and cells', async ()
 it('lists are still equal after many random changes', async () => {
   const minChanges = isSoak ? 1000 : 150
   let changes = 0
-  // A busy machine does fewer in the time; each round has its own namespace, seeds and objects.
+  // A busy machine needs more rounds. Each has its own namespace and seeds.
   for (let round = 1; changes < minChanges; round++) {
     const [kinds, options] = [
       ['pods', 'configmaps'] as const,
@@ -96,7 +96,7 @@ it('lists are still equal after a cut of all connections with changes meanwhile'
 it('lists are still equal after their versions expired in the stream', async () => {
   await proxy.addFault({ action: 'gone-event', open: true, count: views.size, match: { watch: true } })
   await cluster.apply(contentOf('before'))
-  // Each watch that gets an event is told that its version expired.
+  // Each watch receives 410 Gone with its next event.
   await expect.poll(async () => (await proxy.stats()).faults[0]?.hits ?? 0).toBeGreaterThan(10)
   await proxy.clearFaults()
   await compareAll('lists.equal.gone')
@@ -109,7 +109,7 @@ it('lists are still equal after a restart of the server', async () => {
   )
   expect(rowsShown()).toBeGreaterThanOrEqual(100)
   await cluster.bringUp()
-  // The server answers some time before it is said to be up, so that views may be live already.
+  // The server responds before `bringUp` returns, so views may already be live.
   const back = performance.now()
   await Promise.all([...views.values()].map(({ stream }) => stream.until(isLive)))
   figure('recovery.restart', Math.round(performance.now() - back), 'ms', '<= 20000')

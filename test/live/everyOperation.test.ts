@@ -1,8 +1,6 @@
 /**
- * Every operation of the API reference, and every one that a real server offers, made from Gatehouse: reads as
- * the explorer makes them, everything else as a plan that is confirmed. Then the context is protected, and of
- * all that could change something nothing leaves any more. Outside the soak, only the core group and a sixth
- * of the other resources run.
+ * Runs every API operation through the API explorer, then checks that a read-only context blocks all mutating
+ * ones. Outside soak runs, only the core group and a sixth of the other resources are tested.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
@@ -33,7 +31,7 @@ let session: ClusterSession
 let world: World
 let catalog: ApiCatalog
 let counted = 0
-/** Every call that could change something, as it was made. */
+/** Recorded for replay in the read-only test. */
 const changing: ApiCall[] = []
 
 beforeAll(async () => {
@@ -59,7 +57,7 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true })
 })
 
-/** What a test does to prepare, past what it tests. */
+/** Sends a setup request directly, bypassing the explorer. */
 async function send(request: Omit<ApiRequest, 'purpose'>): Promise<Record<string, unknown>> {
   const consent = request.method === 'GET' ? {} : { consent: consentTo(request, 'prepare') }
   const response = await session.request({ ...request, ...consent, purpose: 'prepare' })
@@ -129,7 +127,7 @@ function untilRunning(name: string): Promise<Record<string, unknown>> {
   })
 }
 
-/** Waits for what a question answers, and fails when that does not come. */
+/** Polls until `probe` returns a truthy value. Throws after 90 s. */
 async function until<T>(ask: () => T | Promise<T>): Promise<NonNullable<T>> {
   for (const deadline = Date.now() + 90_000; Date.now() < deadline; await pause(50)) {
     const answer = await ask()
@@ -138,7 +136,7 @@ async function until<T>(ask: () => T | Promise<T>): Promise<NonNullable<T>> {
   throw new Error(`this did not come: ${ask}`)
 }
 
-/** A service in front of the pod on the network of this machine, where the small server is. */
+/** Creates a Service for the host-network Pod, which leads to the test backend. */
 async function makeService(): Promise<void> {
   await make(`/api/v1/namespaces/${namespace}/services`, {
     ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'behind' } },
@@ -153,7 +151,7 @@ async function makeService(): Promise<void> {
   })
 }
 
-/** A node at the address of that pod: those of the cluster are at a loopback one, to which no proxy leads. */
+/** Creates a Node with that Pod's IP. The API server does not proxy to the real nodes' loopback IPs. */
 async function makeNode(address: string): Promise<void> {
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'behind' } }
   await make('/api/v1/nodes', node)
@@ -175,7 +173,7 @@ async function readCatalog(): Promise<ApiCatalog> {
   }
 }
 
-/** What can be done only with what was made before, and what takes it away, comes later. */
+/** An object must be created before it is used, and deleted last. */
 const order = [
   'create',
   'get',
@@ -224,10 +222,10 @@ async function runGroup(operations: readonly ApiOperationSummary[]): Promise<rea
   return failures
 }
 
-/** Kinds with objects that nobody creates by their own group: what is created here is what else is done with. */
+/** Creates the target object if the group has no create operation. */
 async function makeFirst(operations: readonly ApiOperationSummary[], name: string): Promise<void> {
   const create = operations.find(({ action, subresource }) => action === 'create' && subresource === '')
-  // The operation itself makes it; where several versions share a name there is one for each.
+  // A create operation creates the object itself.
   if (create !== undefined || !operations.some(({ path }) => path.includes('{name}'))) return
   const list = operations.find(({ action }) => action === 'list')
   if (list === undefined || list.resource === 'componentstatuses') return
@@ -245,19 +243,19 @@ async function runOne(operation: ApiOperationSummary, name: string): Promise<Out
       values: [...filled.values],
     }
     const outcome = await runCall(engine.handlers, call)
-    // Controllers write to the same objects: who reads again may go on.
+    // Retry on conflict, because controllers write to the same objects.
     if (/: 409 /.test(outcome.reason) && attempt < 4) continue
     if (outcome.route === 'plan' || outcome.route === 'channel') changing.push(call)
-    // Its POST carries SPDY, which WebSockets replaced; what it asks for is the same.
+    // The POST variant uses SPDY. The equivalent WebSocket request is sent instead.
     if (outcome.route === 'channel' && operation.method === 'POST')
       console.log(`made as a WebSocket, whose request is a GET: ${operation.id}`)
     return outcome
   }
 }
 
-/** What cannot succeed here, with the server's own reason. Everything else has to. */
+/** Operations that cannot succeed on the test cluster, with the expected error. */
 const cannot: readonly { readonly id: RegExp; readonly reason: RegExp }[] = [
-  // The server was started without its log files (--enable-logs-handler).
+  // The server runs without --enable-logs-handler.
   { id: /^GET \/logs\//, reason: /^404/ },
 ]
 
@@ -313,7 +311,7 @@ it('in a protected context none of those that could change something leaves, agr
   expect(changing.length).toBeGreaterThan(isSoak ? 500 : 150)
 })
 
-/** Refused as the page would make it, and by the session itself though the user had agreed. */
+/** Whether both the explorer and the session reject the call. */
 async function isRefused(call: ApiCall): Promise<boolean> {
   const outcome = await runCall(engine.handlers, call)
   if (outcome.isDone || !/ProtectedContext/.test(outcome.reason)) return false

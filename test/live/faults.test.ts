@@ -1,4 +1,4 @@
-/** What may happen to a watch, through the fault proxy: the phase that is shown, and the rows afterwards. */
+/** Injects faults into a watch, and checks the reported phase and the rows after recovery. */
 
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -21,14 +21,14 @@ let proxy: FaultProxy
 let product: Running
 let context: string
 let heap: string
-/** With the context and the view open: what is not counted then is not counted at all. */
+/** Object counts while a view is open. A zero would mean that the leak check misses that class. */
 let inUse: ReadonlyMap<string, number>
 let before: { readonly files: number; readonly alive: ReadonlyMap<string, number> }
 const path = '/api/v1/configmaps'
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const ours = { path: '^/api/v1/configmaps' }
 
-/** A view and every phase it went through. */
+/** A view and its status history. */
 interface Watched extends Followed {
   readonly seen: { readonly status: SourcePhase; readonly at: number; readonly rows: number }[]
 }
@@ -40,7 +40,7 @@ beforeAll(async () => {
   await cluster.load({ kind: 'configmaps', count: 20, namespace: 'faults' })
   heap = join(cluster.dir, 'engine.heapsnapshot')
   product = await startProduct({ kubeconfig: proxy.kubeconfig, env: countable(heap) })
-  // What the first use of anything makes is there from now on, and no leftover.
+  // Warm up first, so that one-time allocations are not counted as leaks.
   context = (await product.ready()).id
   view = await watched()
   inUse = await aliveIn(product.app.pid, heap)
@@ -79,7 +79,7 @@ async function release(): Promise<void> {
   await eventually(async () => (await proxy.stats()).connections.open === 0)
 }
 
-/** Faults of the running test. The one that lasts over several tests is not among them. */
+/** Faults injected by the current test. Excludes the stall that spans several tests. */
 const inForce = new Set<number>()
 
 async function inject(fault: Fault): Promise<number> {
@@ -94,7 +94,7 @@ async function clear(): Promise<void> {
 }
 
 let names = 0
-/** Makes an object behind the proxy's back. */
+/** Creates a ConfigMap, bypassing the proxy. */
 async function change(): Promise<string> {
   const name = `made-${++names}`
   const { code, stderr } = await cluster.kubectl([
@@ -119,8 +119,8 @@ async function phase<P extends SourcePhase['phase']>(wanted: P): Promise<Extract
 const shows = (name: string): boolean => view.receiver.window().some(row => row.name === name)
 
 /**
- * Milliseconds from `start` until the view is live and shows `name`; afterwards it equals
- * kubectl's list. Where `start` lies before the change, the time that kubectl takes is counted in.
+ * Waits until the view is live and contains `name`, then compares it with kubectl. Returns the milliseconds
+ * from `start` to recovery.
  */
 async function recovered(name: string, start = performance.now(), milliseconds = 5000): Promise<number> {
   await view.stream.until(frame => isLive(frame) && shows(name))
@@ -130,13 +130,13 @@ async function recovered(name: string, start = performance.now(), milliseconds =
   return took
 }
 
-/** The open watch ends, and what follows meets the faults. */
+/** Injects the faults and cuts the open watch, so that the reconnect runs into them. */
 async function cutWatchInto(...faults: readonly Fault[]): Promise<void> {
   for (const fault of faults) await inject(fault)
   await inject({ action: 'cut', open: true, count: 1, match: { ...ours, watch: true } })
 }
 
-/** Rows stay on the screen, whatever else is shown. */
+/** Asserts that the rows stayed visible in every phase. */
 function expectRowsKept(): void {
   expect(Math.min(...view.seen.map(({ rows }) => rows))).toBeGreaterThanOrEqual(20)
 }
@@ -211,7 +211,7 @@ describe('what ends a watch, and is over at once', () => {
   })
 })
 
-/** A stream that was open for a second is sound: what happens to it then is no repeated failure. */
+/** After a watch has been open for a second, its next error does not count as a repeated failure. */
 const untilSound = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 1100))
 
 describe('what lasts, and has a name', () => {
@@ -277,7 +277,7 @@ describe('while one watch among sound ones is silent', () => {
     missed = other.stream
       .until(() => other.receiver.window().some(({ name }) => name === 'missed'), allowed)
       .then(() => Math.round(performance.now() - start))
-    // It is awaited by a test further on: until then a failure is nobody's.
+    // Avoid an unhandled rejection before a later test awaits it.
     missed.catch(() => undefined)
   })
   beforeEach(untilSound)
@@ -292,7 +292,7 @@ describe('while one watch among sound ones is silent', () => {
     const [asked, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
     await new Promise(resolve => setTimeout(resolve, 4000))
     const requests = ((await proxy.stats()).requests[path] ?? 0) - asked
-    // One each two seconds; the renewal of silent streams may add one.
+    // One request every two seconds, plus one for the renewal of idle watches.
     const allowed = Math.floor((performance.now() - since) / 2000) + 1
     figure('throttled.requests', requests, 'in 4 s', `<= ${allowed}`)
     expect(requests).toBeLessThanOrEqual(allowed)
@@ -383,7 +383,7 @@ it('nothing is left of it all: no socket, file, timer or listener', async () => 
       const more = count - (before.alive.get(name) ?? 0)
       return more > 0 ? [`${more} ${name}`] : []
     })
-  // The closed context can stay in memory for a moment. A leak stays for good.
+  // A closed context can take a moment to be collected, so retry.
   const deadline = Date.now() + 120_000
   let left = await leaked()
   while (left.length > 0 && Date.now() < deadline) left = await leaked()

@@ -1,4 +1,4 @@
-/** Findings of a real cluster: what it counts, what it refuses, and a healthy one of which nothing is said. */
+/** Checks findings against the behavior and metrics of a real API server. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -34,7 +34,7 @@ it('a new cluster has none', async () => {
   expect([code, stderr]).toEqual([0, ''])
 })
 
-/** What our check calls refused, and a near one that it does not. */
+/** Invalid declarations and similar valid ones. The boolean is whether the server accepts each. */
 const declarations: readonly (readonly [string, string, boolean])[] = [
   ['a path without a slash', hook({ path: 'check' }), false],
   ['a path with an empty segment', hook({ path: '/a//b' }), false],
@@ -161,7 +161,7 @@ spec: {policyName: ${name}}
 it('calls that fail, expressions that fail and a mutation of an atomic list are found as the server meets them', async () => {
   const { caBundle } = { caBundle: Buffer.from(cluster.webhook.caPem).toString('base64') }
   await cluster.apply(configuration(caBundle))
-  // The webhook counts a failed call; the server refuses what the mutation does.
+  // Wait until the server has counted a failed webhook call and rejects the mutation.
   await expect
     .poll(async () => {
       // The request also succeeds before the API server has loaded the webhook.

@@ -1,13 +1,12 @@
-/** Servers behind a forward and clients before it. A client that gets nothing for long fails, it never hangs. */
+/** Servers and clients for port-forward tests. The clients time out instead of hanging. */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { connect, createServer, type Server } from 'node:net'
 
-/** Milliseconds without a byte after which a client gives up. */
 const patience = 40_000
 
-/** Sends back what it gets, on a free port of this machine. */
+/** Starts a TCP echo server on a free local port. */
 export async function echoServer(): Promise<Server> {
   const server = createServer(socket => {
     socket.on('error', () => undefined)
@@ -23,12 +22,12 @@ export function portOf(server: Server): number {
   return typeof address === 'object' && address !== null ? address.port : 0
 }
 
-/** Connections of a port of this machine that a process still holds, as Linux counts them; 0 elsewhere. */
+/** Counts the open sockets on a local port. Returns 0 on systems other than Linux. */
 export function socketsAt(port: number): number {
   const table = '/proc/net/tcp'
   if (!existsSync(table)) return 0
   const ours = port.toString(16).toUpperCase().padStart(4, '0')
-  // What the kernel itself still waits for (TIME_WAIT, FIN_WAIT2) is held by nobody.
+  // Sockets in FIN_WAIT2 or TIME_WAIT no longer belong to a process.
   const waits = new Set(['05', '06'])
   return readFileSync(table, 'utf8')
     .split('\n')
@@ -38,7 +37,7 @@ export function socketsAt(port: number): number {
     }).length
 }
 
-/** Bytes that look random and are the same for a seed (xorshift32). */
+/** Generates seeded pseudorandom bytes (xorshift32). */
 export function randomBytes(length: number, seed: number): Buffer {
   const words = new Uint32Array(Math.ceil(length / 4))
   let state = (seed + 1) * 2_654_435_761
@@ -52,13 +51,12 @@ export function randomBytes(length: number, seed: number): Buffer {
 }
 
 export interface Echo {
-  /** All bytes, once as many came back; rejects when the connection ends before. */
+  /** Resolves with the echoed bytes. Rejects if the connection closes early. */
   readonly whole: Promise<Buffer>
-  /** Settles when the connection is over. */
   readonly over: Promise<void>
 }
 
-/** Sends bytes to a local port and takes as many back. */
+/** Sends bytes to a local port and reads the same number back. */
 export function echoed(port: number, bytes: Buffer, { stayOpen = false } = {}): Echo {
   const whole = Promise.withResolvers<Buffer>()
   const over = Promise.withResolvers<void>()
@@ -81,7 +79,7 @@ export function echoed(port: number, bytes: Buffer, { stayOpen = false } = {}): 
   return { whole: whole.promise, over: over.promise }
 }
 
-/** What a pod of the test cluster says of a request to one of its declared ports. */
+/** Sends a GET request to a local port and parses the JSON response. */
 export async function requested(port: number): Promise<unknown> {
   const sent = request({ host: '127.0.0.1', port, path: '/', agent: false, timeout: patience })
   sent.on('timeout', () => sent.destroy(new Error(`no answer in ${patience} ms`)))

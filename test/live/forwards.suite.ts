@@ -1,4 +1,4 @@
-/** Port-forwards on a real control plane: bytes, pods that end, lost connections, and what is refused. */
+/** Port forwarding on a real control plane: data integrity, Pod failover and lost connections. */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -205,7 +205,7 @@ describe('when a pod ends', () => {
   it('connections to it end, new ones go to another pod, and every byte is right', async () => {
     const connections = Number(process.env.GATEHOUSE_FORWARD_CONNECTIONS ?? 10)
     const megabytes = Number(process.env.GATEHOUSE_FORWARD_MEGABYTES ?? (isSoak ? 100 : 6))
-    // Half of it before the pod ends, all of it afterwards, each there and back.
+    // Each client echoes half of its data before the Pod is deleted, and all of it afterward.
     const size = 2 * Math.ceil((megabytes * 1e6) / (6 * connections))
     const started = await forward(direct, web, String(portOf(echo)))
     const { forwards } = await one(started.id, ({ pod }) => pod !== '')
@@ -290,7 +290,7 @@ it('connections that are cut at random end, hang nowhere and leave nothing behin
   await expect.poll(isWhole, { timeout: 40_000 }).toBe(true)
   await one(started.id, ({ connections }) => connections.open === 0)
   await forget(started.id)
-  // With the context its idle connections to the server end too: none may be left on either side.
+  // Closing the context also closes its idle API server connections.
   await product.client.call('contexts.close', { context: proxied })
   const left = async (): Promise<number> =>
     (await proxy.stats()).connections.open + socketsAt(localOf(started))

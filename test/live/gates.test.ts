@@ -10,7 +10,7 @@ import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { requestOf, worldOf } from '../support/admission/pluginCluster.ts'
 import { figure } from './figures.ts'
 
-/** Gates against a real server: what it makes of a dry run, and in which words it refuses one. */
+/** Compares the admission plugins' mutations and error messages with dry runs on a real server. */
 
 let cluster: Cluster
 let world: World
@@ -33,7 +33,7 @@ beforeAll(async () => {
     return JSON.parse(stdout) as List
   }
   let list = await counted()
-  // Controllers fill in what is used, and make the service accounts.
+  // Wait for the controllers to compute quota usage and create the default ServiceAccounts.
   for (const deadline = Date.now() + 60_000; !isFilled(list); ) {
     if (Date.now() > deadline) throw new Error('the controllers did nothing')
     await setTimeout(500)
@@ -281,7 +281,7 @@ function creationOf(object: JsonObject, changes: Partial<TraceRequest> = {}): Tr
 }
 
 interface Outcome {
-  /** Empty where it is allowed. */
+  /** Empty if the request is allowed. */
   readonly message: string
   readonly warnings: readonly string[]
   readonly object: unknown
@@ -312,7 +312,7 @@ async function observed(object: JsonObject): Promise<Outcome> {
   return { message: said(stderr), warnings, object: null }
 }
 
-/** The server’s message out of what kubectl prints. */
+/** Extracts the API server's message from kubectl's output. */
 const said = (stderr: string): string =>
   stderr
     .replaceAll(/^Warning: .*\n/gm, '')
@@ -321,7 +321,7 @@ const said = (stderr: string): string =>
     .replace(/^error when creating "STDIN": /, '')
     .replace(/^The Namespace "x" is invalid: /, 'Namespace "x" is invalid: ')
 
-/** What gates change: the letters that the server draws are not told apart. */
+/** Keeps only the fields that plugins mutate, and masks random name suffixes. */
 function comparable(object: JsonObject): unknown {
   const text = JSON.stringify(object).replaceAll(/kube-api-access-[a-z0-9]{5}/g, 'kube-api-access-xxxxx')
   const { metadata, spec } = JSON.parse(text) as Record<string, Record<string, unknown>>

@@ -193,7 +193,7 @@ it('shows whatever a built-in object owns in `gatehouse tree`', async () => {
 })
 
 it('filters `gatehouse problems` by namespace', async () => {
-  // A new process cannot date their failed calls, which would make the list incomplete.
+  // A new process cannot tell when these webhooks failed, so it would report an incomplete list.
   await kubectl('delete mutatingwebhookconfigurations slow-1 slow-2')
   expect(await gatehouse('problems -n retired')).toMatchObject({
     ...{ code: 1, version: 1, incomplete: [] },

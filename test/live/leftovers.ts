@@ -1,7 +1,7 @@
-/** What a running engine holds: open files from the system, objects from its heap. */
+/** Detects leaks in a running backend by counting open files and heap objects. */
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 
-/** Classes of what is opened and must be closed: sockets, timers, listeners, and our own streams. */
+/** Classes whose instances must be released: sockets, timers, listeners and streams. */
 const counted = [
   'TLSSocket',
   'Timeout',
@@ -22,7 +22,7 @@ const counted = [
   'ViewFrames',
 ]
 
-/** Waits until a claim holds, for 30 s at most: what is counted afterwards says whether it does. */
+/** Waits up to 30 s for a condition. Does not throw on timeout, so callers must assert afterward. */
 export async function eventually(claim: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 30_000
   while (!(await claim()) && Date.now() < deadline) await new Promise(resolve => setTimeout(resolve, 50))
@@ -30,13 +30,13 @@ export async function eventually(claim: () => boolean | Promise<boolean>): Promi
 
 export const openFiles = (pid: number): number => readdirSync(`/proc/${pid}/fd`).length
 
-/** Environment of an engine whose heap can be counted. */
+/** Environment that makes the backend write a heap snapshot to `file` on SIGUSR2. */
 export const countable = (file: string): Readonly<Record<string, string>> => ({
   NODE_OPTIONS: `--import=${new URL('./probe.mjs', import.meta.url)}`,
   GATEHOUSE_TEST_HEAP: file,
 })
 
-/** Objects of the counted classes that are alive, by class. */
+/** Takes a heap snapshot and counts the live instances of each tracked class. */
 export async function aliveIn(pid: number, file: string): Promise<ReadonlyMap<string, number>> {
   rmSync(file, { force: true })
   process.kill(pid, 'SIGUSR2')
@@ -61,7 +61,7 @@ export async function aliveIn(pid: number, file: string): Promise<ReadonlyMap<st
   const alive = new Map(counted.map(name => [name, 0]))
   for (let at = 0; at < nodes.length; at += fields.length) {
     if (nodes[at] !== object) continue
-    // The bundler renames classes of equal names, and those that name themselves.
+    // Strip the prefix or suffix that the bundler adds to self-referencing or duplicate class names.
     const name = (strings[nodes[at + 1] ?? 0] ?? '').replace(/^_|\d+$/g, '')
     const count = alive.get(name)
     if (count !== undefined) alive.set(name, count + 1)

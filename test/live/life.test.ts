@@ -1,7 +1,4 @@
-/**
- * The life of a connection on a real control plane: what the context and its lists say while
- * servers go away, rights are taken back and logins end, and how soon all is right again.
- */
+/** Connection status and recovery times during outages, revoked permissions and expired logins. */
 
 import { chmod, cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
@@ -20,7 +17,7 @@ let cluster: Cluster
 let proxy: FaultProxy
 let product: Running
 let sessions: OpenStream<'contexts.sessions'>
-/** Contexts by their names: straight to the server, through the proxy, by a plugin, of a viewer. */
+/** Context IDs by name. */
 const ids = new Map<string, string>()
 const views = new Map<string, Followed>()
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
@@ -56,7 +53,7 @@ const idOf = (name: string): string => ids.get(name) ?? ''
 const viewNamed = (name: string): Followed => views.get(name) as Followed
 const pluginFile = (): string => join(cluster.dir, 'life', 'plugin')
 
-/** An exec plugin that prints a token, or fails as a login that ended does. */
+/** Writes an exec plugin that prints `token`, or simulates an expired login if it is null. */
 async function writePlugin(token: string | null): Promise<void> {
   await mkdir(join(cluster.dir, 'life'), { recursive: true })
   const status = { token, expirationTimestamp: new Date(Date.now() + 3_600_000).toISOString() }
@@ -69,7 +66,6 @@ async function writePlugin(token: string | null): Promise<void> {
   await chmod(pluginFile(), 0o755)
 }
 
-/** Writes one kubeconfig with all contexts of these tests. */
 async function writeContexts(): Promise<string> {
   const file = join(cluster.dir, 'life', 'config')
   const exec = {
@@ -139,7 +135,7 @@ const shows = (name: string, row: string): boolean =>
 
 const since = (start: number): number => Math.round(performance.now() - start)
 
-/** Milliseconds from `start` until the view is live and shows the row; then it equals kubectl's list. */
+/** Waits for the row, then compares with kubectl. Returns the milliseconds from `start` to recovery. */
 async function recovered(name: string, row: string, start = performance.now()): Promise<number> {
   const view = viewNamed(name)
   await view.stream.until(frame => isLive(frame) && shows(name, row))
@@ -173,7 +169,7 @@ it('a server that answers with errors: the context says so, the rows stay, and a
   reportBudget('life.faults.said', since(start), 'ms', 5000)
   expect(trouble?.reason.status).toBe(503)
   expect(viewNamed('proxied').receiver.frame?.total).toBeGreaterThanOrEqual(20)
-  // For the benchmark, the retry delay first grows.
+  // In soak runs, let the retry backoff grow first.
   if (isSoak) await new Promise(resolve => setTimeout(resolve, 4000))
   const row = await change()
   const back = performance.now()
@@ -211,7 +207,7 @@ it('a plugin whose login ended: login needed in its own words, without secrets; 
   const start = performance.now()
   await product.client.call('contexts.retry', { context: idOf('plugin') })
   reportBudget('life.login.back', await recovered('plugin', row, start), 'ms', 5000)
-  // Whoever else asked through the proxy meanwhile was refused, too, and waits for its user.
+  // The other proxied contexts also received a 401, so they need a manual retry.
   for (const name of ['proxied', 'viewer'])
     await product.client.call('contexts.retry', { context: idOf(name) })
   await viewNamed('proxied').stream.until(isLive)
@@ -283,7 +279,7 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   const start = performance.now()
   process.kill(product.app.pid, 'SIGCONT')
   for (const { view, kind } of opened) {
-    // A change that was missed proves that the stream is another one.
+    // Receiving the missed change proves that the watch has reconnected.
     const hasCome = (): boolean =>
       kind !== 'configmaps' || view.receiver.window().some(({ name }) => name === row)
     await view.stream.until(frame => isLive(frame) && hasCome())
@@ -295,7 +291,7 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
     .poll(() => opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value)))
     .toEqual([])
   const requests = total((await proxy.stats()).requests) - before
-  // A watch, the question whether the server knows its version, two of every session; and once more.
+  // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
   const most = (opened.length + 4 * herd) * 4
   figure('life.herd.requests', requests, 'requests', `<= ${most}`)
   expect(requests).toBeLessThanOrEqual(most)
@@ -323,8 +319,8 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   const row = await change()
   reportBudget('life.restart.back', await recovered('direct', row, up), 'ms', 5000)
 
-  // What was written since the backup is gone, and the server counts its versions from there. A server
-  // writes while it starts: once that is more than was lost, nothing tells that it has gone back.
+  // A restore rolls back the resourceVersion. The rollback is detectable only if more writes are lost than
+  // the server makes during startup.
   await cluster.load({ kind: 'configmaps', count: 1000, namespace: 'life-lost' })
   expect(await untilEqual(cluster, 'configmaps', view)).toEqual([])
   await cluster.crash()
@@ -337,7 +333,7 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   reportBudget('life.restored.equal', since(restored), 'ms', 15_000)
 })
 
-/** When the server's port first refused a connection. */
+/** Waits until the port refuses connections and returns the time. */
 async function untilRefused(server: string): Promise<number> {
   const { hostname, port } = new URL(server)
   for (;;) {
@@ -370,7 +366,6 @@ spec:
   service: {namespace: default, name: nobody}
 `
 
-/** @param versions served ones; @param storage the stored one */
 function crd(versions: Readonly<Record<string, boolean>>, storage: string): string {
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   return JSON.stringify({

@@ -1,4 +1,4 @@
-/** Logs on the real control plane: what kubectl would show, and what it does not: restarts, losses, floods. */
+/** Log streaming on a real control plane, including restarts, lost connections and high volume. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -24,7 +24,7 @@ import {
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.GATEHOUSE_STREAM_SEED ?? 20_261_201)
-/** Numbers that are counted while the connection is cut, and seconds of the flood: the soak takes more. */
+/** The line count for the reconnect test and the duration of the flood test. Soak runs use more. */
 const counted = Number(process.env.GATEHOUSE_LOG_NUMBERS ?? (isSoak ? 3000 : 1000))
 const floodSeconds = Number(process.env.GATEHOUSE_LOG_SECONDS ?? (isSoak ? 6 : 0.2))
 
@@ -54,7 +54,7 @@ afterAll(async () => {
 const open = (...args: Parameters<typeof openLog> extends [unknown, unknown, ...infer Rest] ? Rest : never) =>
   openLog(client, context, ...args)
 
-/** Numbers that lines `n 17 …` carry, in their order. */
+/** Extracts the sequence numbers from lines such as `n 17 …`. */
 const numbersOf = (text: string): readonly number[] =>
   [...text.matchAll(/^n (\d+) /gm)].map(([, number]) => Number(number))
 
@@ -219,7 +219,7 @@ it('50,000 lines a second are all accounted for, in bounded memory', {
 }, async () => {
   const rate = 50_000
   const count = floodSeconds * rate
-  // The node of the tests holds everything in memory.
+  // The test node keeps all logs in memory.
   const width = floodSeconds > 10 ? 60 : 250
   await makePod(cluster, 'flood', { containers: [{ name: 'app', command: counter(count, rate, width) }] })
   await app.watchLoop()

@@ -71,7 +71,7 @@ export const textsOf = (frame: PodLogFrame): readonly string[] => linesOf(frame)
 export const marksOf = (frame: PodLogFrame): readonly string[] =>
   frame.entries.flatMap(entry => (entry.type === 'mark' ? [entry.text] : []))
 
-/** Everything that a session holds, through `logs.save`. */
+/** Returns a session's whole buffer, using `logs.save`. */
 export async function savedLines(client: Client, session: string, path: string): Promise<string> {
   const { readFile, rm } = await import('node:fs/promises')
   const saved = await client.call('logs.save', {
@@ -97,7 +97,7 @@ export interface PodChoice {
   readonly initContainers?: PodChoice['containers']
 }
 
-/** Makes a pod that runs commands of this machine. */
+/** Creates a Pod whose commands run on the local machine. */
 export async function makePod(cluster: Cluster, name: string, choice: PodChoice): Promise<void> {
   const { labels = {}, restartPolicy = 'Always' } = choice
   const containersOf = (containers: PodChoice['containers'] = []) =>
@@ -121,7 +121,7 @@ export async function makePod(cluster: Cluster, name: string, choice: PodChoice)
 
 export const shell = (script: string): readonly string[] => ['/bin/sh', '-c', script]
 
-/** A program that writes numbered lines at a rate, evenly, and then idles. */
+/** Returns a command that prints numbered lines at a steady rate and then idles. */
 export function counter(count: number, perSecond: number, width = 0): readonly string[] {
   const script = `
     const [count, rate, width] = [${count}, ${perSecond}, ${width}]

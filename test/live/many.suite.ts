@@ -1,4 +1,4 @@
-/** Twenty contexts at once: what the sick ones among them do to the others, which must be nothing. */
+/** With 20 contexts open, the failing ones must not affect the healthy ones. */
 
 import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -31,7 +31,7 @@ afterAll(async () => {
   await fleet?.stop()
 })
 
-/** Three contexts that lead to the one real server, with the credentials of its own kubeconfig. */
+/** Builds three contexts for the real server, with the credentials from its kubeconfig. */
 async function wellBerths() {
   const config = parse(await readFile(cluster.kubeconfig, 'utf8')) as {
     readonly clusters: readonly { readonly cluster: object }[]
@@ -44,7 +44,7 @@ async function wellBerths() {
   }))
 }
 
-/** From opening a context to its rows, in milliseconds. */
+/** Measures the milliseconds from opening a context to receiving its rows. */
 async function timeToRows(product: Running, name: string): Promise<number> {
   const began = performance.now()
   const id = idOf(product, name)
@@ -64,7 +64,7 @@ const idOf = (product: Running, name: string): string =>
   product.contexts.find(context => context.name === name)!.id
 
 it('seventeen sick contexts beside them do not delay three well ones', async () => {
-  // Two engines in turn, so that whatever else the machine does slows both alike.
+  // Alternate between two backends, so that machine load affects both equally.
   const calm = await startProduct({ kubeconfig: fleet.kubeconfig })
   const crowded = await startProduct({ kubeconfig: fleet.kubeconfig })
   try {

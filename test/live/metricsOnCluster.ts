@@ -1,13 +1,12 @@
 /**
- * A metrics API and a Prometheus for the test cluster, which measures nothing: two definitions stand in
- * for `metrics.k8s.io`, so that `kubectl top` reads the same figures, and a small HTTP server answers
- * range queries behind a Service.
+ * Fake metrics sources for the test cluster. Two CRDs emulate `metrics.k8s.io`, so that `kubectl top` reads
+ * the same values, and an HTTP server behind a Service emulates Prometheus range queries.
  */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Cluster } from '../cluster/harness/index.ts'
 
-/** Of a node, or of a container of a pod: quantities as a metrics server writes them. */
+/** The usage of a node or container, as Kubernetes quantities. */
 export interface Usage {
   readonly cpu: string
   readonly memory: string
@@ -42,7 +41,7 @@ function definition(plural: string, kind: string, scope: 'Cluster' | 'Namespaced
   }
 }
 
-/** Makes the cluster serve `metrics.k8s.io/v1beta1`, without any figures yet. */
+/** Installs the `metrics.k8s.io/v1beta1` CRDs, without any data. */
 export async function serveMetrics(cluster: Cluster): Promise<void> {
   await applyAll(cluster, [
     definition('pods', 'PodMetrics', 'Namespaced'),
@@ -53,7 +52,7 @@ export async function serveMetrics(cluster: Cluster): Promise<void> {
   if (waited.code !== 0) throw new Error(waited.stderr)
 }
 
-/** Says what pods and nodes use. */
+/** Sets the reported usage of Pods and nodes. */
 export async function setMetrics(
   cluster: Cluster,
   pods: readonly MeasuredPod[],
@@ -81,15 +80,15 @@ async function applyAll(cluster: Cluster, objects: readonly object[]): Promise<v
 }
 
 export interface FakePrometheus {
-  /** Paths with queries that were asked for, in order. */
+  /** The requests received, as `METHOD url`. */
   readonly asked: readonly string[]
   stop(): Promise<void>
 }
 
 /**
- * A Service `monitoring/prometheus-operated` with a server behind it, on the host's outer address, which
- * answers every range query with one value a step for each container.
- * @throws where the machine has no address but loopback, which the API server does not dial
+ * Starts a fake Prometheus behind the Service `monitoring/prometheus-operated`. Every range query returns a
+ * constant series for each container.
+ * @throws if the host has only a loopback address, which the API server will not dial
  */
 export async function startPrometheus(
   cluster: Cluster,
@@ -126,8 +125,8 @@ export async function startPrometheus(
 }
 
 /**
- * A Service that leads to the server. The API server's proxy dials only addresses of pods, as `Endpoints`
- * name them: a pod that nobody runs has the host's address for its own.
+ * The API server proxies only to Pod IPs listed in Endpoints, so the Service is backed by an unscheduled Pod
+ * that has the host's address.
  */
 async function serviceOf(cluster: Cluster, address: string, port: number): Promise<void> {
   const namespace = 'monitoring'

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach } from 'vitest'
 
-/** Path of one of the programs that hold the server’s own code. */
+/** Returns the path of an oracle, a binary built from upstream Kubernetes code. */
 export function oraclePath(name: string): string {
   return join(import.meta.dirname, '../cluster/bin', process.platform === 'win32' ? `${name}.exe` : name)
 }
 
-/** Leaves the tests of a file or group out, and says why, where what they are held against is not there. */
+/** Skips the tests in the current file or suite, with a warning, if `path` does not exist. */
 export function needs(path: string, howToGetIt: string): void {
   const isThere = existsSync(path)
   const why = `left out, there is nothing to compare with: ${howToGetIt}`
@@ -15,7 +15,7 @@ export function needs(path: string, howToGetIt: string): void {
   beforeEach(({ skip }) => skip(!isThere, why))
 }
 
-/** The same for a program of the server’s own code. */
+/** Skips the tests if the oracle has not been built. */
 export function needsOracle(name: string): void {
   needs(oraclePath(name), `build it with: node test/cluster/build.mjs ${name}`)
 }

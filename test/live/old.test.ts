@@ -1,4 +1,4 @@
-/** The oldest server there is to work with: Kubernetes 1.31, which streams no lists by default. */
+/** Tests the oldest supported version, Kubernetes 1.31, which has no streaming lists by default. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type OldServer, startOldServer } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
@@ -41,7 +41,7 @@ async function apply(items: readonly object[]): Promise<void> {
   await kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
 }
 
-/** What differs between a view and kubectl, asked until nothing does, for 10 s. */
+/** Polls kubectl for up to 10 s until it matches the view. Returns the remaining differences. */
 async function unequal(followed: Followed, ...args: readonly string[]): Promise<readonly string[]> {
   const deadline = Date.now() + 10_000
   for (;;) {

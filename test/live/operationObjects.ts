@@ -1,13 +1,13 @@
-/** A least valid object of every kind that the profile *all* serves, in every version. */
+/** Minimal valid objects for every kind and version that the `all` cluster profile serves. */
 
 export type Manifest = Readonly<Record<string, unknown>>
 
 export interface Made {
   readonly namespace: string
   readonly name: string
-  /** PEM of a certificate authority, in base64. */
+  /** A base64-encoded PEM CA certificate. */
   readonly authority: string
-  /** The running pod, its node and its service account, as the server has them. */
+  /** A running Pod, with its node and ServiceAccount. */
   readonly pod: {
     readonly name: string
     readonly uid: string
@@ -16,14 +16,14 @@ export interface Made {
   }
 }
 
-/** A certificate request for an elliptic key of its own, as PEM in base64 and as DER in base64. */
+/** A certificate signing request for an EC key, as base64-encoded PEM and DER. */
 const requestPem =
   'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIVU1Ic0NBUUF3R1RFWE1CVUdBMVVFQXd3T1oyRjBaV2h2ZFhObExYUmxjM1F3V1RBVEJnY3Foa2pPUFFJQgpCZ2dxaGtqT1BRTUJCd05DQUFTNTM1ZU1tN09DSkplL0kvUHNGTnhzOVBDWHBDYkpJbk1sdlJTaklReG0zcWRyCjhNWWpFNzBIWXlsSUtFdmJNbmxYWVdmdDFWOGM4Ni9PRlBzNi80RVZvQUF3Q2dZSUtvWkl6ajBFQXdJRFNRQXcKUmdJaEFLWkovR0JXWjN3a2lGVFNabWdyTEgyRzdSazgzMndmWnJwVzZjQ2kwc3ZMQWlFQTBseTVlWlZTM0EvQwpTRzJKVUxQODQxUi9TazVuWDB0Ykw5OFJza0t1M0p3PQotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K'
 const requestDer =
   'MIHUMHsCAQAwGTEXMBUGA1UEAwwOZ2F0ZWhvdXNlLXRlc3QwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAS535eMm7OCJJe/I/PsFNxs9PCXpCbJInMlvRSjIQxm3qdr8MYjE70HYylIKEvbMnlXYWft1V8c86/OFPs6/4EVoAAwCgYIKoZIzj0EAwIDSQAwRgIhAKZJ/GBWZ3wkiFTSZmgrLH2G7Rk832wfZrpW6cCi0svLAiEA0ly5eZVS3A/CSG2JULP841R/Sk5nX0tbL98RskKu3Jw='
 
 const container = { name: 'main', image: 'example.invalid/none', command: ['/bin/sh', '-c', 'sleep 3600'] }
-/** No node takes it, so that nothing is pulled and nothing runs. */
+/** Unschedulable, so that no image is pulled and nothing runs. */
 const podSpec = {
   containers: [container],
   nodeSelector: { nowhere: 'yes' },
@@ -268,7 +268,7 @@ const objects: Readonly<Record<string, Make>> = {
   }),
 }
 
-/** Names that a kind asks for. */
+/** Name generators for kinds that require a specific name format. */
 const names: Readonly<Record<string, (count: number) => string>> = {
   'apiregistration.k8s.io/apiservices': count => `v${count}.op.example.com`,
   'apiextensions.k8s.io/customresourcedefinitions': count => `ops${count}.op.example.org`,
@@ -287,7 +287,7 @@ export function nameFor({ group, resource }: Place, count: number): string {
   return names[`${group}/${resource}`]?.(count) ?? `op-${count}`
 }
 
-/** The object without its namespace, which its path has. Null: nobody said yet how one is made. */
+/** Builds a manifest without a namespace. Returns null if the kind has no builder. */
 export function objectFor(
   place: Place,
   kind: string,
@@ -298,7 +298,7 @@ export function objectFor(
   const make = objects[`${group}/${resource}`]
   if (make === undefined) return null
   const own = make(version, made)
-  // A question is no object: it has neither name nor labels.
+  // Reviews are not stored, so they have no name or labels.
   const isReview = resource.endsWith('reviews')
   return {
     apiVersion: group === '' ? version : `${group}/${version}`,

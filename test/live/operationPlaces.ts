@@ -1,4 +1,4 @@
-/** What every operation is filled in with, so that it can succeed, and what has to be there before. */
+/** Builds valid input for each API operation and creates the objects that it needs. */
 import type { ApiCall, ApiOperationSummary } from '#shared/ipc/index.ts'
 import { type Made, type Manifest, nameFor, objectFor } from './operationObjects.ts'
 
@@ -12,22 +12,22 @@ export interface Filled {
 
 export interface World {
   readonly made: Omit<Made, 'name'>
-  /** Name of the service and of the pod behind which a small server is, with their ports. */
+  /** Proxy targets that are backed by a test server, including their ports. */
   readonly proxied: { readonly pod: string; readonly service: string; readonly node: string }
-  /** Makes an object, past the operations that are tested. */
+  /** Creates an object directly, bypassing the code under test. */
   make(path: string, object: Manifest): Promise<void>
   read(path: string): Promise<Manifest>
   count(): number
 }
 
-/** Everything a test made, for selectors that must meet nothing else. */
+/** A label selector that matches only the objects created for this resource and version. */
 export const labelOf = (place: Pick<ApiOperationSummary, 'resource' | 'version'>): string =>
   `op=${place.resource}-${place.version}`
 
 const merge = 'application/merge-patch+json'
 const json = 'application/json'
 
-/** Fills one operation in, making first what it is about to change. */
+/** Builds an operation's input, first creating any object that it deletes. */
 export async function fill(operation: ApiOperationSummary, world: World, name: string): Promise<Filled> {
   const special = await specialOf(operation, world, name)
   if (special !== null) return special
@@ -64,7 +64,7 @@ export async function fill(operation: ApiOperationSummary, world: World, name: s
   }
 }
 
-/** An object that is there to be deleted. */
+/** Creates an object for a delete operation and returns its name. */
 async function victim(operation: ApiOperationSummary, world: World, collection: string): Promise<string> {
   const name = nameFor(operation, world.count())
   await world.make(collection, objectOf(operation, world, name))
@@ -102,7 +102,7 @@ export function filledPath(path: string, values: Values): string {
   return values.reduce((text, [name, value]) => text.replace(`{${name}}`, encodeURIComponent(value)), path)
 }
 
-/** Operations that want something of their own. */
+/** Builds the input for operations that need special handling. Returns null for all others. */
 async function specialOf(operation: ApiOperationSummary, world: World, name: string): Promise<Filled | null> {
   const { group, resource, subresource, action, path, method } = operation
   const { made } = world
@@ -146,7 +146,7 @@ async function specialOf(operation: ApiOperationSummary, world: World, name: str
       })
     }
     default: {
-      // The nodes of the cluster cannot resize, and what is on none of them yet can be resized all the same.
+      // The test nodes do not support resizing, but an unscheduled Pod can still be resized.
       const own = subresource === 'resize' ? await victimPod(world) : made.pod.name
       const values: Values = [namespace, ['name', own]]
       const live = filledPath(path, values)
@@ -156,7 +156,7 @@ async function specialOf(operation: ApiOperationSummary, world: World, name: str
   }
 }
 
-/** A pod that nobody schedules, and the binding of it to a node. */
+/** Creates an unscheduled Pod and returns a Binding for it. */
 async function bindingOf(world: World): Promise<Manifest> {
   const name = await victimPod(world)
   const target = { apiVersion: 'v1', kind: 'Node', name: world.made.pod.node.name }

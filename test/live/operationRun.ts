@@ -1,11 +1,11 @@
-/** Runs one operation of the explorer as the page does, and says what came of it. */
+/** Runs an API explorer operation the same way as the UI and returns the outcome. */
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCall, CallRoute, Handlers, OpenState } from '#shared/ipc/index.ts'
 
 export interface Outcome {
   readonly route: CallRoute
   readonly isDone: boolean
-  /** Why it failed, as the server said it. */
+  /** The server's error message, if the operation failed. */
   readonly reason: string
 }
 
@@ -20,7 +20,7 @@ type Calls = Pick<
   | 'writes.run'
 >
 
-/** A slow machine answers late. */
+/** Generous, to allow for slow machines. */
 const patience = 60_000
 
 export async function runCall(handlers: Calls, call: ApiCall): Promise<Outcome> {
@@ -80,7 +80,7 @@ function textOf(error: AppError['body'] | undefined): string {
     : `${error.status ?? error.reason ?? error.kind} ${error.message}`
 }
 
-/** Follows a state until it says what came of it. */
+/** Watches a stream until `evaluate` returns an outcome. */
 async function ended<Update, Value>(
   open: (notify: () => void) => OpenState<Update, Value>,
   judge: (value: Value) => Outcome | null,

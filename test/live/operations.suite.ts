@@ -1,4 +1,4 @@
-/** Every operation once, from its plan to what the server has afterwards. */
+/** Plans and runs every operation, then checks the result on the server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Run } from '#shared/ipc/index.ts'
 import { operation as operationForms } from '#shared/ipc/operations.ts'
@@ -38,7 +38,7 @@ const node = (name: string): ObjectRef => test.ref('nodes', name)
 interface Case {
   readonly operation: () => Operation
   readonly target: () => ObjectRef
-  /** What the server has afterwards. */
+  /** Checks the state of the server after the operation. */
   readonly then: (object: KubeObject | null, run: Run) => unknown
 }
 
@@ -50,7 +50,7 @@ const done = (operation: Operation, target: () => ObjectRef, then: Case['then'])
 const web = () => on('deployments.apps', 'web')
 const deletion = { propagation: null, grace: -1, preconditions: 'uid' } as const
 
-/** In this order: a later one stands on what an earlier one did. */
+/** Order matters: later cases depend on earlier ones. */
 const cases: readonly Case[] = [
   done({ type: 'scale', replicas: 3 }, web, object => expect(at(object, 'spec', 'replicas')).toBe(3)),
   done(
@@ -278,7 +278,7 @@ const cases: readonly Case[] = [
 
 it('every operation does on the server what its plan says', async () => {
   const types = operationForms.options.map(({ shape }) => shape.type.value)
-  // A drain has a file of its own.
+  // Drain is tested in a separate file.
   const untried = types.filter(
     type => type !== 'drain' && !cases.some(each => each.operation().type === type),
   )
@@ -419,7 +419,7 @@ it.each(['configmaps', 'secrets'])('keys of %s are byte-identical, binary ones t
     )
     expect([key, Buffer.from(read).toString('hex')]).toEqual([key, Buffer.from(value).toString('hex')])
   }
-  // From binary to text and back, in one place at a time.
+  // Swap a binary and a text value. Each key must end up in only one of data and binaryData.
   await test.carryOut({ type: 'keys', set: { 'store.p12': texts.crlf, crlf: binary } }, ref)
   const swapped = await test.get(ref)
   const again = await test.engine.handlers['operations.keyValue'](
@@ -462,7 +462,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   const before = partOf(await test.get(target()))
   const run = await test.carryOut(operation(), target())
   expect(partOf(await test.get(target()))).not.toEqual(before)
-  // Who writes the status of a workload may come between; then it is planned again.
+  // A concurrent status update can cause a conflict, so retry with a new plan.
   await eventually('it is undone', async () => {
     const plan = await test.engine.handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)
     const undone = await (await test.send(plan)).over()

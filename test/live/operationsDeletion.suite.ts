@@ -1,4 +1,4 @@
-/** What is said to go with an object is what goes with it, and what holds a deletion is named. */
+/** Checks deletion previews against real garbage collection, and explanations of stuck deletions. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { DeletionPreview, Operation, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
@@ -29,7 +29,7 @@ const remove = (more: Partial<Extract<Operation, { type: 'delete' }>> = {}): Ope
 const texts = ({ consequences }: Pick<Plan, 'consequences'>): string =>
   consequences.map(({ text }) => text).join('\n')
 
-/** Everything in a namespace that somebody made: what controllers keep for themselves comes and goes. */
+/** Lists the objects in a namespace, except kinds that controllers change on their own. */
 async function contentOf(namespace: string): Promise<ReadonlySet<string>> {
   const kinds = [
     'deployments.apps',
@@ -58,7 +58,7 @@ const untilRootCa = (namespace: string): Promise<void> =>
     async () => (await test.find(test.ref('configmaps', 'kube-root-ca.crt', namespace))) !== null,
   )
 
-/** Makes objects by kubectl and gives the uid of each to those that it owns. */
+/** Creates an ownership tree rooted at the Deployment `top`. */
 async function makeOwned(namespace: string): Promise<void> {
   await test.cluster.apply(family(namespace))
   await untilRootCa(namespace)
@@ -87,9 +87,9 @@ async function makeOwned(namespace: string): Promise<void> {
   }
   await own(namespace, 'configmap', 'child', [top])
   await own(namespace, 'gadget', 'grandchild', [configMap('child')])
-  // One of its owners stays, so that it stays.
+  // Survives, because it has another owner.
   await own(namespace, 'secret', 'shared', [top, configMap('elsewhere')])
-  // The other owner is not there, so that it goes.
+  // Is deleted, because its other owner does not exist.
   await own(namespace, 'secret', 'left', [top, gone])
   await eventually(
     'its pods are there',
@@ -172,7 +172,7 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   expect(held?.finalizers).toMatchObject([
     { name: 'test.dev/hold', owner: expect.stringMatching(/unknown controller; field manager: test/) },
   ])
-  // The way out: the finalizer, behind its consequences, and the API that does not answer.
+  // Unblock the deletion by removing the finalizer and the unavailable APIService.
   const free = await test.plan(
     { type: 'removeFinalizers', finalizers: ['test.dev/hold'] },
     test.ref('configmaps', 'held', 'full'),
@@ -189,7 +189,7 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   await eventually('the namespace is gone', async () => (await test.find(target)) === null)
 })
 
-// The collector looks for new kinds every 30 s: these come after what needs less time.
+// The garbage collector discovers new kinds every 30 s, so these run after the faster tests.
 it.each(['Background', 'Foreground', 'Orphan'] as const)(
   'in the %s, what goes is what was said to go',
   async propagation => {
@@ -211,7 +211,7 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
     const isSettled = async (): Promise<boolean> =>
       [...(await contentOf(namespace))].every(key => expected.has(key))
     await eventually('what was said to go is gone', isSettled)
-    // The collector is at its work still: what it takes beyond that shows soon after.
+    // Wait for the garbage collector to finish, so that any extra deletions are visible.
     await eventually(
       'the secret with another owner lost this one',
       async () =>

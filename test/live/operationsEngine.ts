@@ -1,4 +1,4 @@
-/** The engine in this process on a real control plane, as tests of operations use it. */
+/** An in-process engine connected to a real control plane, for operation tests. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,15 +11,15 @@ export interface EngineUnderTest {
   readonly cluster: Cluster
   readonly engine: Engine
   readonly context: string
-  /** Reference by `resource.group` or `resource`, as the server prefers its version. */
+  /** Builds a reference from `resource` or `resource.group`, using the preferred version. */
   ref(resource: string, name: string, namespace?: string): ObjectRef
   get(ref: ObjectRef): Promise<KubeObject>
-  /** Null where it is not there. */
+  /** Resolves to null if the object does not exist. */
   find(ref: ObjectRef): Promise<KubeObject | null>
   plan(operation: Operation, ...targets: readonly ObjectRef[]): Promise<Plan>
-  /** Sends a plan; gives the run as soon as it began. */
+  /** Sends a plan and resolves as soon as the run starts. */
   send(plan: Plan): Promise<RunUnderTest>
-  /** Plans, confirms, and waits for the end. */
+  /** Plans and sends an operation, and waits for it to finish. */
   carryOut(operation: Operation, ...targets: readonly ObjectRef[]): Promise<Run>
   stop(): Promise<void>
 }
@@ -29,14 +29,14 @@ export interface RunUnderTest {
   readonly run: Run
   until(claim: (run: Run) => boolean, milliseconds?: number): Promise<Run>
   over(): Promise<Run>
-  /** Plans what is left, confirms, and waits for the end. */
+  /** Retries the remaining steps and waits for them to finish. */
   retry(): Promise<Run>
   cancel(): Promise<void>
 }
 
 const signal = new AbortController().signal
 
-/** A control plane of its own with an engine on it. */
+/** Starts a new control plane and an engine connected to it. */
 export async function startEngine(options: ClusterOptions = {}): Promise<EngineUnderTest> {
   const cluster = await startCluster(options)
   const test = await engineOn(cluster, cluster.kubeconfig)
@@ -49,7 +49,7 @@ export async function startEngine(options: ClusterOptions = {}): Promise<EngineU
   }
 }
 
-/** An engine on a control plane that is there. */
+/** Starts an engine connected to an existing control plane. */
 export async function engineOn(cluster: Cluster, kubeconfig: string): Promise<EngineUnderTest> {
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-operations-'))
   const env = { PATH: process.env.PATH, HOME: home, XDG_CONFIG_HOME: join(home, 'config') }
@@ -133,7 +133,7 @@ function follow(engine: Engine, id: string): RunUnderTest {
   }
 }
 
-/** Waits until a claim holds. */
+/** Polls until `predicate` is true. Throws on timeout. */
 export async function eventually(
   what: string,
   claim: () => boolean | Promise<boolean>,

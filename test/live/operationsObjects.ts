@@ -138,7 +138,7 @@ kind: ConfigMap
 metadata: {name: held, namespace: ops, finalizers: [test.dev/hold, test.dev/other]}
 `
 
-/** For a kind that is served only once its definition is. */
+/** Applied separately, after its CRD is established. */
 export const widget = `
 apiVersion: test.dev/v1
 kind: Widget
@@ -146,7 +146,7 @@ metadata: {name: one, namespace: ops}
 spec: {size: 2}
 `
 
-/** As a PKCS#12 file begins, with every byte that is no UTF-8, a NUL, and the end of a line. */
+/** A PKCS#12 header followed by invalid UTF-8, a NUL and a CRLF. */
 export const binary = Uint8Array.from([
   0x30, 0x82, 0x0a, 0x26, 0x02, 0x01, 0x03, 0xfe, 0xff, 0x00, 0xc3, 0x28, 0x0d, 0x0a, 0x80,
 ])
@@ -157,7 +157,7 @@ export const texts = {
   empty: new Uint8Array(),
 }
 
-/** Requests as `openssl` makes them. */
+/** Builds CertificateSigningRequest manifests using `openssl`. */
 export function signingRequests(): string {
   const folder = mkdtempSync(join(tmpdir(), 'signing-'))
   try {

@@ -7,7 +7,7 @@ import { type EngineUnderTest, engineOn } from './operationsEngine.ts'
 const signal = new AbortController().signal
 const bytes = (text: string) => new TextEncoder().encode(text)
 
-/** Rules that keep operations from losing or misstating anything, on a cluster that has `operationObjects`. */
+/** Defines edge-case tests for operations. The cluster must contain `operationObjects`. */
 export function operationRules(engine: () => EngineUnderTest): void {
   it.each(Object.entries(rules))('%s', (_name, rule) => rule(engine()))
 }

@@ -1,4 +1,4 @@
-/** Patches, merges and schemas of custom resources, held against the libraries of the server itself. */
+/** Compares patching, merging and custom resource validation with the upstream Go libraries. */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { sameJson } from '#shared/apiserver/go/index.ts'
@@ -65,7 +65,7 @@ const drafts: Readonly<Record<Question['kind'], Draft>> = {
   },
 }
 
-/** The same answer of this project. */
+/** Evaluates a query with Gatehouse's implementation. */
 function answer(question: Question): Answer {
   switch (question.kind) {
     case 'json': {
@@ -109,8 +109,8 @@ function customAnswer({ schema, document, old }: Question): Answer {
 }
 
 /**
- * Without what changes from run to run of the server: numbers behind the names of types, and the order of
- * paths and which of several fields is met first. Times that are none are told at length, by rules that the server does not ask then.
+ * Removes the nondeterministic parts of a message: type name suffixes, path order and which field fails
+ * first. Also drops Go's time parsing details, which come from rules that the server would skip.
  */
 const steady = (text: string): string =>
   text
@@ -122,7 +122,7 @@ const steady = (text: string): string =>
 
 const sorted = (texts: readonly string[] | undefined): readonly string[] => (texts ?? []).map(steady).sort()
 
-/** Several faults come in the order in which Go walks its maps, which differs from run to run. */
+/** Ignores the order of errors, because Go map iteration is random. */
 function differences(wanted: Answer, found: Answer): readonly string[] {
   const different: string[] = []
   if (steady(wanted.error ?? '') !== steady(found.error ?? ''))
@@ -139,7 +139,7 @@ function differences(wanted: Answer, found: Answer): readonly string[] {
   return different
 }
 
-/** Questions that the libraries do not survive have no answer. */
+/** False if the upstream libraries panicked or rejected the schema. */
 const isAnswered = ({ error = '' }: Answer): boolean =>
   !error.startsWith('panic: ') && !error.startsWith('structural: ')
 

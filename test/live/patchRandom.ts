@@ -1,10 +1,10 @@
 import { randomOf } from './celRandom.ts'
 
-/** Whatever JSON may hold. */
+/** Any JSON value. */
 export type Value = null | boolean | number | string | Value[] | { [name: string]: Value }
 type Members = { [name: string]: Value }
 
-/** Draws from lists, the same for the same seed. */
+/** A seeded source of random choices. */
 export class Draw {
   readonly #random: () => number
 
@@ -29,7 +29,7 @@ export class Draw {
 
 const scalars: readonly Value[] = [null, true, false, 0, 1, -3, 2.5, 'a', 'b', '', 'ä"<']
 
-/** Any value, of names that come again in paths. */
+/** Generates a JSON value whose keys are likely to match the generated patch paths. */
 export function anyValue(draw: Draw, depth = 3): Value {
   const kind = depth === 0 ? 2 : draw.below(4)
   if (kind === 0) return Array.from({ length: draw.below(4) }, () => elementOf(draw, depth))
@@ -37,7 +37,7 @@ export function anyValue(draw: Draw, depth = 3): Value {
   return draw.of(scalars)
 }
 
-/** The server’s library does not survive nulls in lists. */
+/** The API server's JSON Patch library crashes on null list elements. */
 function elementOf(draw: Draw, depth: number): Value {
   return anyValue(draw, depth - 1) ?? 'x'
 }
@@ -77,7 +77,7 @@ function anyPath(draw: Draw): string {
 
 const kinds = ['add', 'add', 'remove', 'replace', 'replace', 'move', 'copy', 'test', 'test']
 
-/** Operations of a JSON patch, some of them without what they need. */
+/** Generates a JSON patch. Some operations are malformed. */
 export function anyPatch(draw: Draw): Value[] {
   return Array.from({ length: 1 + draw.below(3) }, () => {
     const operation: Members = { op: draw.isOneIn(40) ? draw.of(['merge', 5, null]) : draw.of(kinds) }
@@ -96,7 +96,7 @@ const reference = (name: string): Schema => ({
   default: {},
 })
 
-/** Schemas of a kind with everything that a merge can meet. */
+/** Schemas for a kind that covers every merge strategy. */
 export const mergeSchemas: Schema = {
   [`${prefix}.Thing`]: {
     type: 'object',
@@ -187,7 +187,7 @@ export const mergeSchemas: Schema = {
 
 export const mergeRoot = `${prefix}.Thing`
 
-/** A kind of value for each field of `Spec`; now and then another one, or a field that is not declared. */
+/** Generates a Thing. About one in `invalidOneIn` has a mistyped or undeclared field. */
 export function anyThing(
   draw: Draw,
   { faults, duplicates }: { faults: number; duplicates: boolean },

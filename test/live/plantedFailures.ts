@@ -1,4 +1,4 @@
-/** Failures to plant in namespace `broken`, each with the cause that the problem list must name. */
+/** Failures to inject into namespace `broken`, each with the cause that must be reported. */
 export const namespace = 'broken'
 
 export interface Planted {

@@ -24,7 +24,7 @@ const sysctls = [
 ]
 const quantities = ['0', '1', '100m', '500m', '250m', '2', '64Mi', '1Gi', '128974848', '1500M', '300']
 
-/** Makes pods that are mostly odd somewhere: whatever a check looks at is set now and then. */
+/** Generates random Pods that exercise every field that the admission checks read. */
 export class PodMaker {
   readonly #random: () => number
 
@@ -89,7 +89,7 @@ export class PodMaker {
     }
   }
 
-  /** Requests and limits, now and then of one resource alone. */
+  /** Generates a Pod with random requests and limits. */
   withResources(): Fields {
     const resources = () => ({
       ...this.maybe(0.7, 'requests', () => this.#amounts()),

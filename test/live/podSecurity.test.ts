@@ -12,7 +12,7 @@ import { needsOracle, oraclePath } from './needs.ts'
 import { PodMaker } from './podRandom.ts'
 import { randomAccess } from './rbacRandom.ts'
 
-/** The server’s own code, built by `node test/cluster/build.mjs podsecurity`. */
+/** The upstream admission code, built by `node test/cluster/build.mjs podsecurity`. */
 const binary = oraclePath('podsecurity')
 
 interface Answer {
@@ -34,7 +34,7 @@ function askOracle(questions: readonly unknown[]): readonly Answer[] {
     .map(line => JSON.parse(line) as Answer)
 }
 
-/** Where the two differ, and a figure that counts where they agree. */
+/** Reports the match rate and asserts that there are no mismatches. */
 function report(id: string, unit: string, wrong: readonly string[], count: number): void {
   figure(id, `${count - wrong.length}/${count}`, unit, 'all')
   expect(wrong.slice(0, 5)).toEqual([])
@@ -193,7 +193,7 @@ describe('gates, against the code of the server', () => {
         object = result.object
         denied = result.denied?.message.replace('pods "p" is forbidden: ', '') ?? ''
       }
-      // The server’s order within one limit is that of a map.
+      // The server reports the violations of one limit in random map order.
       const ours = [sortedWords(denied), resourcesIn(object)]
       const theirs = [
         sortedWords(answers[at]?.detail ?? ''),
@@ -274,7 +274,7 @@ const sortedWords = (text: string): string =>
     .toSorted()
     .join(' | ')
 
-/** Resources of containers and the annotation, which are all that limits change. */
+/** Extracts the fields that LimitRanger mutates: container resources and its annotation. */
 function resourcesIn(pod: JsonObject | null): unknown {
   const { metadata, spec } = pod as unknown as {
     readonly metadata: { readonly annotations?: Record<string, string> }

@@ -1,6 +1,6 @@
 /**
- * What kubectl prints, taken apart, and the rows of a view held against it. Ages tick: such a cell is
- * right when it reads the same at some moment while kubectl was asked.
+ * Parses kubectl tables and compares them with table views. An age cell matches if it had the same text at
+ * any time while kubectl was running.
  */
 import type { Cell, Column, TableFrame } from '#shared/ipc/index.ts'
 import { formatAge, parseAge, parseAgo } from '#shared/kube/index.ts'
@@ -8,13 +8,12 @@ import type { OpenStream } from '../client/index.ts'
 import { TableReceiver } from '../client/table.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
-/** A table as kubectl prints it. */
 export interface Printed {
   readonly header: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }
 
-/** Columns begin where the names of the header do; names hold single spaces at most. */
+/** Splits rows at the header's column offsets. Header names may contain single spaces. */
 export function parsePrinted(text: string): Printed {
   const [header = '', ...lines] = text.trimEnd().split('\n')
   const names = [...header.matchAll(/\S+(?: \S+)*/g)]
@@ -24,10 +23,10 @@ export function parsePrinted(text: string): Printed {
 }
 
 export interface Asked extends Printed {
-  /** Between these moments kubectl read the ages, in milliseconds since the epoch. */
+  /** When kubectl started and finished, in milliseconds since the epoch. */
   readonly from: number
   readonly to: number
-  /** The longest that an event was held up in transit. Ages inside text, such as `3 (5m ago)`, lag by that much. */
+  /** The maximum event delivery delay. Ages inside text, such as `3 (5m ago)`, can lag by this much. */
   readonly maxDelayMs?: number
 }
 
@@ -38,10 +37,10 @@ export async function askKubectl(cluster: Cluster, kind: string, ...more: readon
   return { ...parsePrinted(stdout), from, to: Date.now() }
 }
 
-/** Times of the server are whole seconds, and an age that was sent has lost up to another. */
+/** Server timestamps and formatted ages are each truncated by up to one second. */
 const ageTolerance = 2000
 
-/** Texts that a cell may have had while kubectl was asked. */
+/** Returns every text that a cell could have had while kubectl was running. */
 export function textsOf(
   cell: Cell,
   type: Column['type'],
@@ -58,7 +57,7 @@ export function textsOf(
   return [...texts]
 }
 
-/** What differs between a view and kubectl, in words; empty when nothing does. */
+/** Describes the differences between a view and kubectl's output. */
 export function differences(receiver: TableReceiver, asked: Asked): readonly string[] {
   const { frame } = receiver
   if (frame === null) return ['the view has no frame yet']
@@ -81,7 +80,7 @@ export function differences(receiver: TableReceiver, asked: Asked): readonly str
   return found
 }
 
-/** kubectl cuts a cell at its first line break; the ends of lines are trimmed. */
+/** kubectl truncates a cell at its first line break and trims it. */
 function reads(texts: readonly string[], printed: string): boolean {
   return texts.some(text => {
     const [line = '', ...rest] = text.split('\n')
@@ -89,7 +88,6 @@ function reads(texts: readonly string[], printed: string): boolean {
   })
 }
 
-/** A view that is followed, with everything a test may ask of it. */
 export interface Followed {
   readonly stream: OpenStream<'tables.view'>
   readonly receiver: TableReceiver
@@ -103,8 +101,8 @@ export function follow(open: (heard: (frame: TableFrame) => void) => OpenStream<
 }
 
 /**
- * Waits until a view equals what kubectl prints. The cluster lives on, so both are asked again.
- * @returns the last differences; empty when they are equal
+ * Polls kubectl until its output matches the view or the timeout expires.
+ * @returns the remaining differences
  */
 export async function untilEqual(
   cluster: Cluster,
@@ -124,7 +122,7 @@ export async function untilEqual(
   }
 }
 
-/** How two printed tables differ; ages may be up to `span` milliseconds apart. */
+/** Describes the differences between two tables. Ages may differ by up to `spanMs`. */
 export function sameRows(ours: Printed, theirs: Printed, span: number): readonly string[] {
   const show = (value: unknown): string => JSON.stringify(value)
   if (show(ours.header) !== show(theirs.header))

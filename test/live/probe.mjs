@@ -1,7 +1,4 @@
-/**
- * Loaded into the engine by tests: on SIGUSR2 it writes a heap snapshot, after a collection of all
- * garbage, from which is counted what is left. The engine itself knows nothing of it.
- */
+/** Preloaded into the backend by leak tests. Writes a heap snapshot, which forces a GC, on SIGUSR2. */
 import { renameSync } from 'node:fs'
 import { writeHeapSnapshot } from 'node:v8'
 import { isMainThread } from 'node:worker_threads'

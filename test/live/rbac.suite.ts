@@ -33,7 +33,7 @@ it('a user limited to two namespaces sees those two, and what is denied names ve
   await client.call('settings.change', { namespaces: { [entry.id]: ['payments'] } })
 
   const all = client.open('tables.view', viewOf(entry.id, pods))
-  // Where reading is allowed is asked for after the refusal.
+  // Readable namespaces are probed only after the denial.
   const denied = await all.until(
     ({ sources: [source] }) =>
       source?.status.phase === 'denied' && source.status.readableNamespaces.length === 2,

@@ -2,7 +2,7 @@ import { PodMaker } from './podRandom.ts'
 
 type Fields = Record<string, unknown>
 
-/** A question about access, with the roles and bindings that decide it. */
+/** An access request, with the roles and bindings to evaluate it against. */
 export interface RandomAccess {
   readonly user: string
   readonly groups: readonly string[]
@@ -26,7 +26,7 @@ const apiGroups = ['', 'apps', '*']
 const resources = ['pods', 'deployments', '*', 'pods/*', 'pods/log', '*/log', '*/scale', 'deployments/scale']
 const paths = ['*', '/healthz', '/api/*', '/api*', '/apis', '/metrics/**']
 
-/** Questions that look random and are the same for the same seed. */
+/** Generates seeded random access requests. */
 export function randomAccess(seed: number, count: number): readonly RandomAccess[] {
   const make = new PodMaker(seed)
   const rule = (): Fields =>

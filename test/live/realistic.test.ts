@@ -1,4 +1,4 @@
-/** The realistic fixture. `health` and `problems` start from a healthy cluster; `helm` is last because it damages releases. */
+/** Order matters: `health` and `problems` need a healthy cluster, and `helm` corrupts releases. */
 import { beforeAll, describe } from 'vitest'
 import { canInstallRealistic, installRealistic } from '../support/realistic/index.ts'
 import { isSoak } from '../support/soak.ts'

@@ -25,7 +25,7 @@ afterAll(async () => {
 const nameOf = ({ group, version, resource }: ResourceInfo): string =>
   `${resource}.${version}.${group || 'core'}`
 
-/** Opens one kind as its verbs allow. Answers what went wrong, or null. */
+/** Lists and opens a kind if its verbs allow. Returns an error message, or null on success. */
 async function openKind(info: ResourceInfo): Promise<string | null> {
   const can = (verb: string): boolean => info.verbs.includes(verb)
   if (!can('list') && !can('get'))
@@ -39,7 +39,7 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
     )
     const status = frame.sources[0]?.status
     if (status?.phase !== 'live') return `its list is ${JSON.stringify(status)}`
-    // A watch names its columns with the first row; an empty list has none to name.
+    // A watch sends column definitions with the first row, so an empty list has none.
     if (frame.total > 0 && frame.columns.length === 0) return 'its list has no columns'
     const [key] = frame.keys
     const row = frame.rows.find(candidate => candidate.key === key)
@@ -94,7 +94,7 @@ it('discovers every resource that kubectl lists', async () => {
 it.skipIf(referenceOperations.length === 0)('discovers every resource of the API reference', () => {
   const wanted = new Set<string>()
   for (const [group = '', version = '', resource = '', subresource = ''] of referenceOperations) {
-    // The path below a proxy belongs to what is behind it.
+    // The `{path}` suffix of a proxy is not a separate subresource.
     wanted.add([group, version, resource, subresource.replace('/{path}', '')].join('/'))
   }
   const offered = new Set(

@@ -1,6 +1,6 @@
 /**
- * Manifests of the corpus (all of them in the soak), opened, one line changed, saved: the text differs in that line alone, and
- * its dry run is what kubectl gets for the same file.
+ * Edits one value in each sampled corpus manifest (all of them in a soak run). Only that line may change, and
+ * the dry run must match kubectl's for the same file.
  */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -25,7 +25,7 @@ import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 const isThere = existsSync(corpusFolder)
 if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
 
-/** Another one changes other lines. */
+/** Selects which line is edited. */
 const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? 7)
 
 let cluster: Cluster
@@ -69,7 +69,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
   })
 })
 
-/** What went wrong; empty where nothing did. */
+/** Returns an error message, or an empty string on success. */
 async function roundTrip(file: string, number: number): Promise<string> {
   const { text, encoding } = decodeText(readFileSync(join(corpusFolder, file)))
   const saved = withOneLineChanged(text, number)
@@ -84,7 +84,7 @@ async function roundTrip(file: string, number: number): Promise<string> {
   if (faults.length > 0) counts.refusedFiles++
   if (file.endsWith(refusedFile))
     return faults.length > 0 && theirs.failure !== '' ? '' : `${file}: not refused by both`
-  // Where one object is refused kubectl prints none.
+  // kubectl prints no objects if any of them is rejected.
   if (
     faults.length === 0 &&
     JSON.stringify(objects.map(comparable)) !== JSON.stringify(theirs.objects.map(comparable))
@@ -95,7 +95,7 @@ async function roundTrip(file: string, number: number): Promise<string> {
   return isSame ? '' : `${file}: the errors differ\n ours ${faults.join('; ')}\n kubectl ${theirs.failure}`
 }
 
-/** Gatehouse never sends them; kubectl would, and be refused for that alone. */
+/** Gatehouse never sends managedFields. kubectl would, and the server would reject the request. */
 function withoutManagedFields(text: string): string {
   const object = parseManifest(text).documents[0]?.object
   if (object?.metadata?.managedFields === undefined) return text
@@ -103,7 +103,7 @@ function withoutManagedFields(text: string): string {
   return applyEdits(text, editsFor(text, 0, { ...object, metadata }))
 }
 
-/** One single value of the first document, on one line, is another one. */
+/** Changes one single-line scalar in the first document. */
 function withOneLineChanged(text: string, number: number): string {
   const [first] = parseManifest(text).documents
   if (first?.object === null || first === undefined) return text
@@ -111,7 +111,7 @@ function withOneLineChanged(text: string, number: number): string {
     const range = rangeOf(text, 0, path)
     return range !== null && !text.slice(range.from, range.to).includes('\n')
   })
-  // Any other value is mostly refused with a letter more; then errors would be compared, and hardly an object.
+  // Prefer free-text fields. Editing others usually makes the object invalid, leaving only errors to compare.
   const free = places.filter(({ path }) => /^(?:name|description|message|image)$/.test(String(path.at(-1))))
   const among = number % 4 === 0 || free.length === 0 ? places : free
   const place = among[(number * 7919 + seed) % Math.max(1, among.length)]
@@ -128,7 +128,7 @@ interface Leaf {
   readonly path: readonly (string | number)[]
 }
 
-/** Another kind is another object, and nobody edits what the server sets. */
+/** Fields that identify the type or are set by the server. */
 const unedited = /^(?:kind|apiVersion|managedFields|\w+Timestamp)$/
 
 function* leavesOf(value: unknown, path: readonly (string | number)[]): Generator<Leaf> {
@@ -152,7 +152,7 @@ function linesThatDiffer(before: string, after: string): number {
   return lines.length === old.length ? lines.filter((line, at) => line !== old[at]).length : -1
 }
 
-/** The file as the product reads and plans it; `faults` are parts of what kubectl says too. */
+/** Plans the file with Gatehouse. Each of the `errors` should also appear in kubectl's output. */
 async function dryRuns(path: string) {
   const { steps, faults } = await app.engine.writes.planFiles(
     await readManifests([path], {}),
@@ -170,7 +170,7 @@ function faultsOf({ problem, kind }: PlanStep): readonly string[] {
   if (problem === undefined) return []
   if (problem.reason === 'NoName') return ['resource name may not be empty']
   if (problem.reason === 'KindNotServed') return [`no matches for kind "${kind}"`]
-  // kubectl prints the causes one by one where there are any.
+  // kubectl prints the individual causes if there are any.
   return (problem.causes ?? [problem.message]).map(oneLine)
 }
 
@@ -190,7 +190,7 @@ async function kubectl(file: string): Promise<KubectlRun> {
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
-/** Without what is another in each dry run of an object that does not exist, and without who manages what. */
+/** Removes managedFields and the fields that differ between dry runs. */
 function comparable(object: KubeObject): unknown {
   const { uid: _uid, creationTimestamp: _at, managedFields: _fields, ...metadata } = object.metadata
   return sorted({ ...object, metadata })

@@ -1,7 +1,4 @@
-/**
- * A real control plane with Gatehouse on it: the built product on the serve host, reached
- * through its own protocol.
- */
+/** A built `gatehouse serve` process and a client connected to it. */
 
 import type { ContextEntry, MapOptions, SourcePhase, TableFrame } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
@@ -18,7 +15,7 @@ export interface Running {
   stop(): Promise<void>
 }
 
-/** Starts the product on a kubeconfig and lists its contexts; opens none. */
+/** Starts Gatehouse and lists the kubeconfig's contexts without opening any. */
 export async function startProduct(options: AppOptions): Promise<Running> {
   const app = await startApp(options)
   const client = await connectClient(app.address)
@@ -73,7 +70,7 @@ export const viewOf = (
   resource: Resource,
   options: { readonly namespaces?: readonly string[]; readonly count?: number } = {},
 ) => ({
-  // A ResourceInfo may be handed in; the protocol takes nothing beyond the three.
+  // Callers may pass a ResourceInfo, but the protocol rejects extra fields.
   sources: [{ context, resource: plain(resource), namespaces: [...(options.namespaces ?? [])] }],
   labelSelector: '',
   fieldSelector: '',

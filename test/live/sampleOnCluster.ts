@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 
-/** What a client may send of an object of the sample. */
+/** Removes the metadata that cannot be copied to another cluster. */
 function plain({ metadata, ...rest }: KubeObject): object {
   const {
     uid: _uid,
@@ -15,7 +15,7 @@ function plain({ metadata, ...rest }: KubeObject): object {
   return { ...rest, metadata: kept }
 }
 
-/** Kinds whose objects the cluster has by itself, or that its controllers would make again. */
+/** Kinds that the cluster or its controllers create. */
 const madeByCluster = new Set([
   'ControllerRevision',
   'Job',
@@ -26,11 +26,11 @@ const madeByCluster = new Set([
   'Lease',
 ])
 
-/** Puts the sample's objects, made harmless, and pods in odd states on a real server. */
+/** Creates the sample's objects, with webhooks disabled, and Pods in unusual states on a real server. */
 export async function fillCluster(target: Cluster): Promise<void> {
   const objects = sampleObjects(Date.now()).filter(({ kind, metadata }) => {
     if (kind === 'Namespace') return !metadata.name.startsWith('kube-') && metadata.name !== 'default'
-    // What it does keeps a rollout of the sample from ending, and here all of them have to end.
+    // This binding blocks one of the sample's rollouts, and all of them must finish here.
     if (kind === 'MutatingAdmissionPolicyBinding' && metadata.name === 'ship-logs') return false
     // The API server creates these two FlowSchemas and priority levels.
     if (['exempt', 'catch-all'].includes(metadata.name)) return false
@@ -39,7 +39,7 @@ export async function fillCluster(target: Cluster): Promise<void> {
   const isEarly = ({ kind }: KubeObject): boolean =>
     ['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'ServiceAccount'].includes(kind)
   const isHook = ({ kind }: KubeObject): boolean => kind.endsWith('WebhookConfiguration')
-  // Webhooks of the sample have no back end: here they match nothing, and their count is what is compared.
+  // The sample's webhooks have no backend, so make them match nothing. Only their count is compared.
   const harmless = (object: KubeObject): KubeObject =>
     isHook(object)
       ? {
@@ -63,7 +63,7 @@ export async function fillCluster(target: Cluster): Promise<void> {
   })
   const late = objects.filter(object => !isEarly(object))
   await createAll(target, late.map(harmless).map(plain))
-  // A pod is refused while its service account is not there yet.
+  // Pods are rejected until their ServiceAccount exists.
   await target.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'default', '--timeout=20s'])
   await createAll(
     target,
@@ -89,7 +89,7 @@ async function createAll(target: Cluster, items: readonly object[]): Promise<voi
   await target.kubectl(['create', '-f', '-'], { input })
 }
 
-/** Pods that nothing schedules, so that their status stays what it is given here. */
+/** These Pods are never scheduled, so they keep the status that is set here. */
 const oddPods = [
   odd('crashing', {
     containerStatuses: [

@@ -1,4 +1,4 @@
-/** Writes that are sent to a real server and to the one in memory, each sequence on objects of its own. */
+/** Write sequences for comparing the in-memory server with a real one. Each uses its own objects. */
 
 interface Object {
   readonly apiVersion: string
@@ -10,14 +10,14 @@ interface Object {
 export interface Step {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   readonly path: string
-  /** A text is sent as it is. */
+  /** A string is sent without JSON encoding. */
   readonly body?: unknown
-  /** The body, of the last answer that was one of success. */
+  /** Builds the body from the last successful response. */
   readonly of?: (last: Object) => unknown
   readonly type?: string
-  /** Asked again until it answers with this code. */
+  /** Retry until the response has this status code. */
   readonly until?: number
-  /** Asked again until the answer holds this text. */
+  /** Retry until the response contains this text. */
   readonly holds?: string
 }
 

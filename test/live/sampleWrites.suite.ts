@@ -1,7 +1,4 @@
-/**
- * The in-memory API server beside a real one: the same writes, one after the other, must get the same answers
- * and leave the same objects, times and identities aside.
- */
+/** The in-memory API server must respond to writes like a real one, apart from timestamps and IDs. */
 import { readFile } from 'node:fs/promises'
 import { request as httpRequest } from 'node:http'
 import { request as httpsRequest } from 'node:https'
@@ -89,7 +86,7 @@ function sender(
         response.on('error', reject)
         response.on('end', () => {
           const said = Buffer.concat(chunks).toString('utf8')
-          // Paths that nothing serves answer with a line of text.
+          // Unknown paths return plain text.
           const parsed: unknown = said.startsWith('{') ? JSON.parse(said) : said
           resolve({ status: response.statusCode ?? 0, body: parsed })
         })
@@ -98,18 +95,18 @@ function sender(
     })
 }
 
-/** Fields that differ from run to run; `null` stands in for each, so that it has to be there. */
+/** Fields that differ between runs. They are replaced with null, so only their presence is compared. */
 const changing = new Set([
   ...['uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time', 'lastTransitionTime'],
   ...['batch.kubernetes.io/controller-uid', 'controller-uid', 'clusterIP'],
 ])
 
-/** Whom the simulated controllers stand for: they own nothing. */
+/** Ignored field managers, because the simulated controllers do not own fields. */
 const controllers = new Set(['kube-controller-manager', 'kube-apiserver', 'cluster'])
 
 /**
- * Entries of managedFields stand in the order of their second, and of their manager within one: whether two writes
- * fall into one second is chance. Other items keep their order.
+ * Sorts managedFields by manager, because the server orders them by timestamp, which depends on timing. Other
+ * items keep their order.
  */
 function byManager(one: unknown, other: unknown): number {
   const [left, right] = [one, other].map(each => (each as { readonly manager?: string } | null)?.manager)
@@ -142,7 +139,7 @@ function plain(value: unknown, uids: ReadonlySet<string>): unknown {
 const uidOf = (body: unknown): string =>
   ((body as { readonly metadata?: { readonly uid?: string } } | null)?.metadata?.uid ?? '') as string
 
-/** Answers of a sequence; each waits until its step answers as it should. */
+/** Runs a sequence and returns the normalized responses. */
 async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]> {
   const uids = new Set<string>()
   const seen: unknown[] = []
@@ -159,7 +156,7 @@ async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]>
     }
     if (answer.status < 300) last = answer.body
     if (uidOf(answer.body) !== '') uids.add(uidOf(answer.body))
-    // Where controllers answer for what is there, that it is there counts.
+    // For objects that controllers create, compare only their existence.
     const isFound = until !== undefined && answer.status < 300
     seen.push({
       step: `${step.method} ${step.path}`,

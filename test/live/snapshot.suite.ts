@@ -1,7 +1,4 @@
-/**
- * The in-memory API server beside a real one: loaded with the real server's objects, it must give
- * the same answers to the same requests.
- */
+/** When loaded with a real server's objects, the in-memory API server must give the same responses. */
 import { readFile } from 'node:fs/promises'
 import { request as httpRequest } from 'node:http'
 import { request as httpsRequest } from 'node:https'
@@ -31,7 +28,7 @@ let snapshot: Ask
 let sendReal: Send
 let sendSnapshot: Send
 
-/** Groups of which all resources are compared; the versions are those that the snapshot serves. */
+/** A resource to compare, at a version that the in-memory server serves. */
 interface Kind {
   readonly root: string
   readonly group: string
@@ -39,7 +36,7 @@ interface Kind {
 }
 let compared: readonly Kind[] = []
 
-/** Version of each copied object on the real server. */
+/** The resourceVersion of each object when it was copied. */
 const copiedVersions = new Map<string, string>()
 
 beforeAll(async () => {
@@ -51,7 +48,7 @@ beforeAll(async () => {
   await fillCluster(cluster)
   const socketPath = join(tmpdir(), `gatehouse-compare-${process.pid}.sock`)
   const store = new SnapshotStore()
-  // The real server is asked by a member of system:masters.
+  // Matches the user that sends the requests to the real server.
   const user = { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
   server = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
   await server.listen(socketPath)
@@ -91,7 +88,7 @@ type Open = (options: Options) => ReturnType<typeof httpRequest>
 function send(open: Open, write: Write, headers: Record<string, string>): Promise<Answer> {
   const { method, path, body, type = 'application/json', headers: more = {} } = write
   const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body)
-  // Said by hand, as a DELETE is taken to have no body.
+  // Set explicitly, because Node.js assumes that a DELETE request has no body.
   const length = { 'content-type': type, 'content-length': String(Buffer.byteLength(text ?? '')) }
   const sent = { ...headers, ...more, ...(text === undefined ? {} : length) }
   return exchange(open, { path, method, headers: sent }, text)
@@ -131,7 +128,7 @@ interface List {
   readonly items: readonly KubeObject[]
 }
 
-/** Copies every object of the kinds that the snapshot serves, definitions first. */
+/** Copies all objects of the kinds that the in-memory server serves, starting with CRDs. */
 async function copy(store: SnapshotStore): Promise<void> {
   const definitions: Kind = {
     root: '/apis/apiextensions.k8s.io/v1',
@@ -189,7 +186,7 @@ interface Table {
 }
 
 const duration = /^(\d+[ydhms]){1,2}$/
-/** Ages were told at different times; the rest of the cell must be equal. */
+/** Masks ages, because the two servers compute them at different times. */
 const withoutAges = (cell: unknown): unknown =>
   typeof cell !== 'string'
     ? cell
@@ -218,7 +215,7 @@ it('tables of every kind have the columns and the cells of the real server', asy
     const wanted = named(theirs)
     for (const [name, row] of named(ours)) {
       const other = wanted.get(name)
-      // The real cluster lives on: what changed since it was copied is left out.
+      // Skip objects that changed on the real cluster after they were copied.
       if (other === undefined || other.version !== copiedVersions.get(`${root}/${resource}/${name}`)) continue
       if (
         JSON.stringify(row.cells) !== JSON.stringify(other.cells) ||
@@ -278,11 +275,11 @@ interface WatchLine {
   }
 }
 
-/** A bookmark of whole objects carries the empty parts of its Go type on the real server. */
+/** Ignores the fields of non-table bookmarks, where the real server includes empty Go structs. */
 const fieldsOf = (type: string, object: object): readonly string[] =>
   type === 'BOOKMARK' && !('rows' in object) ? [] : Object.keys(object).sort()
 
-/** What is fixed about a watch: the order and shape of its lines. */
+/** Reduces a watch response to the comparable parts of each event. */
 const shapes = ({ text }: Answer) =>
   text
     .trim()
@@ -314,12 +311,12 @@ it.concurrent.each([
 ])('a watch of %s has the lines of the real server', async (_, form, query) => {
   const lines = async (ask: Ask, path: string) => {
     const answer = await ask(`${path}?${query}`, form)
-    // Bookmarks after the initial events come when a server pleases; they are no part of the answer.
+    // Ignore bookmarks after the initial events, because their timing is arbitrary.
     const isLate = ({ type, annotations }: ReturnType<typeof shapes>[number]): boolean =>
       type === 'BOOKMARK' && !JSON.stringify(annotations ?? {}).includes('initial-events-end')
     return answer.text === '' ? [] : shapes(answer).filter(line => !isLate(line))
   }
-  // Initial events come in no fixed order; columns belong to whichever is first.
+  // Initial events are unordered, and only the first one has the column definitions.
   const sorted = (list: ReturnType<typeof shapes>) =>
     list.map(({ columns: _, ...line }) => JSON.stringify(line)).sort()
   const paths = [

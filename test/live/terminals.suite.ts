@@ -1,4 +1,4 @@
-/** Terminals on a real control plane: processes, their input, output and end, lost connections, debugging. */
+/** Terminals on a real control plane: I/O, exit codes, lost connections and debug containers. */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -273,7 +273,7 @@ it('connections cut at random leave a clear state, and nothing else', {
     await pause(wait)
     const writing = terminal.type('x'.repeat(random() * 300_000)).catch(() => undefined)
     const ended = terminal.over()
-    // One that was still on its way comes through after the first cut.
+    // A connection that was still opening can survive the first cut.
     for (let isOver = false; !isOver; ) {
       await proxy.cut()
       isOver = await Promise.race([ended.then(() => true), pause(250).then(() => false)])
@@ -303,7 +303,7 @@ it('connections cut at random leave a clear state, and nothing else', {
   expect(ends).toEqual(ends.map(() => 'clear'))
   // A closed session stays in memory until its canceled requests have settled.
   await expect.poll(left, { interval: 1000, timeout: 120_000 }).toEqual([])
-  // The engine opens files of its own too; one left by each terminal would be more.
+  // The backend opens files of its own, so only check for less than one leak per terminal.
   expect(openFiles(app.pid)).toBeLessThan(before.files + cuts)
 })
 

@@ -1,21 +1,20 @@
-/** Terminals of a running engine, as tests use them. */
+/** Test driver for the terminals of a running backend. */
 import type { Terminal, TerminalTarget } from '#shared/ipc/index.ts'
 import type { Client } from '../client/index.ts'
 
 export interface TerminalUnderTest {
   readonly id: string
-  /** What came so far. */
+  /** Returns the output received so far. */
   text(): string
-  /** Bytes that should have come and are gone. */
+  /** Returns the number of bytes that were discarded before they could be read. */
   skipped(): number
-  /** Called with the output from now on; `text` keeps none of it then. */
+  /** Sends further output to `listener` instead of collecting it for `text`. */
   heard(listener: (bytes: Uint8Array) => void): void
-  /** Waits until the output holds a text. */
   says(text: string): Promise<void>
-  /** Waits until all output of a process that is over has come. */
+  /** Waits for the remaining output of a process that has exited. */
   complete(): Promise<void>
   when(claim: (terminal: Terminal) => boolean, milliseconds?: number): Promise<Terminal>
-  /** Waits until it ended, was lost or failed. */
+  /** Waits until the terminal has exited, disconnected or failed. */
   over(milliseconds?: number): Promise<Terminal>
   type(text: string): Promise<unknown>
   input(bytes: Uint8Array<ArrayBuffer>): Promise<unknown>
@@ -29,18 +28,18 @@ interface OpenOptions {
   readonly columns?: number
   readonly rows?: number
   readonly isTty?: boolean
-  /** False: nobody reads its output. */
+  /** Whether to subscribe to the output. Defaults to true. */
   readonly isRead?: boolean
 }
 
 export interface TerminalsUnderTest {
   open(target: TerminalTarget, options?: OpenOptions): Promise<TerminalUnderTest>
-  /** One more reader of a terminal, from an offset on. */
+  /** Adds a reader that starts at byte offset `from`. */
   readerOf(id: string, from?: number): TerminalUnderTest
   list(): Promise<readonly Terminal[]>
 }
 
-/** Pods for terminals: two containers, one that talks, and some in which nothing runs. */
+/** Test Pods: one with two containers, one that echoes stdin, and three that are not running. */
 export const terminalPods = `
 apiVersion: v1
 kind: Namespace
@@ -147,7 +146,7 @@ function reader(client: Client, id: string, from: number | null): TerminalUnderT
   }
 }
 
-/** Numbers in [0, 1), the same for the same seed (mulberry32). */
+/** Creates a seeded generator of numbers in [0, 1) (mulberry32). */
 export function drawn(seed: number): () => number {
   let state = seed
   return () => {

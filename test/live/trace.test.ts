@@ -1,4 +1,4 @@
-/** Traces and audits of the command line and of the protocol, beside what the server says. */
+/** Compares traces and audits, from the CLI and over IPC, with a real API server. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
@@ -463,7 +463,7 @@ function configuration(): readonly object[] {
   ]
 }
 
-/** Policies take effect about a second after they are stored; the server’s own dry run tells when. */
+/** Polls with dry runs until the policies take effect, about a second after they are stored. */
 async function untilEffective(): Promise<void> {
   await cluster.webhook.answer('/traced/mutate', {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],

@@ -1,8 +1,8 @@
 export const group = 'admissionregistration.k8s.io/v1'
-/** Requests in these namespaces alone meet the policies and webhooks of trace.test.ts. */
+/** Limits the policies and webhooks of the trace tests to labeled namespaces. */
 export const selector = { matchLabels: { traced: 'yes' } }
 
-/** Policies that deny, warn, compare and label, each by a key of the object’s data. */
+/** Builds policies that deny, warn or mutate depending on a ConfigMap's name and data. */
 export function policies(): readonly object[] {
   const data = 'has(object.data) && '
   return [

@@ -1,4 +1,4 @@
-/** Copies of files from and to containers of a real control plane, and what may go wrong on the way. */
+/** File transfers to and from containers on a real control plane, including failures. */
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, truncate, writeFile } from 'node:fs/promises'
@@ -19,11 +19,11 @@ let cluster: Cluster
 let proxy: FaultProxy
 let product: Running
 let context: string
-/** Of this test alone: what is “in the container” and what is “on this machine” are folders of it. */
+/** Contains both the local files and the containers' files, because test Pods run on the host. */
 let folder: string
 let list: OpenStream<'transfers.list'>
 
-/** CI copies less than the soak does. */
+/** Soak runs copy more data. */
 const largest = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? (isSoak ? 8 : 2))
 
 beforeAll(async () => {
@@ -48,7 +48,7 @@ afterAll(async () => {
 const here = (name: string): string => join(folder, 'here', name)
 const there = (name: string): string => join(folder, 'there', name)
 
-/** Three containers: as usual, without tar, and with a tar that is held midway, and goes on when it is let go. */
+/** Has three containers: a normal one, one without tar, and one whose tar pauses midway. */
 function pod(): object {
   const container = (name: string, path?: string) => ({
     name,
@@ -123,7 +123,7 @@ const failureOf = async (work: Promise<unknown>) => {
   return isAppError(error) ? error.body : error
 }
 
-/** Files, links and rights of two trees, told by programs of the system. */
+/** Compares the contents, links and permissions of two trees using `diff` and `find`. */
 function expectEqual(a: string, b: string): void {
   expect(execFileSync('diff', ['-r', '--no-dereference', a, b]).toString()).toBe('')
   const rights = (top: string) =>
@@ -234,7 +234,7 @@ it('links out of the destination and pipes are refused by name, and the rest is 
   expect(readdirSync(here('odd'))).toEqual(['file'])
 })
 
-/** A copy that is held midway, with part of it made. */
+/** Starts a transfer and waits until it is partway through. It stalls until `slow/hold` is removed. */
 async function midway(direction: Transfer['direction']): Promise<string> {
   await writeFile(join(folder, 'slow/hold'), '')
   const source = direction === 'toContainer' ? here('large') : there('large')
@@ -246,7 +246,7 @@ async function midway(direction: Transfer['direction']): Promise<string> {
   return id
 }
 
-/** Whether the slow tar still runs; one that ended and that nobody asked about is a zombie. */
+/** Whether the slow tar is still running. A zombie counts as exited. */
 function isRunning(): boolean {
   const status = `/proc/${readFileSync(join(folder, 'slow/pid'), 'utf8').trim()}/status`
   try {
@@ -265,7 +265,7 @@ const nothingIsLeft = async (): Promise<void> => {
     )
   await eventually(() => left().length === 0)
   expect(left()).toEqual([])
-  // As anywhere, a process learns of a connection that is gone when it reads or writes.
+  // Unpause tar, because it notices the closed connection only when it reads or writes.
   await rm(join(folder, 'slow/hold'))
   await eventually(() => !isRunning())
   expect(isRunning()).toBe(false)
@@ -286,7 +286,7 @@ it('what a container does not take waits on the disk, not in memory', async () =
   const seen: number[] = []
   await eventually(() => {
     seen.push(stateOf(id)?.bytes ?? 0)
-    // At four ticks a second the same for longer than one.
+    // Wait until progress, which updates four times per second, is unchanged for a second.
     return seen.length > 20 && seen.at(-20) === seen.at(-1)
   })
   const waiting = seen.at(-1) ?? 0

@@ -110,7 +110,7 @@ async function ordered(): Promise<void> {
     ...viewOf(context, pods, { namespaces: ['shop'] }),
     sort: { column: 'CPU', descending: true },
   })
-  // An update holds only the rows that changed, but always all keys.
+  // An update contains only the changed rows, but always all keys.
   const hasOrder = (names: string) =>
     view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
   // sidecar: 6 × 12.3 + 7, plain: 7 × 12.3, …
@@ -204,7 +204,7 @@ function hasScheduledPods(usage: ClusterUsage): boolean {
   return usage.nodes.reduce((sum, { pods: count }) => sum + count, 0) >= names.length
 }
 
-/** CPU requests and limits in thousandths, memory requests and limits in bytes, from `Allocated resources`. */
+/** Parses CPU (millicores) and memory (bytes) requests and limits from `kubectl describe node`. */
 function allocated(described: string): readonly number[] {
   const part = described.slice(described.indexOf('Allocated resources'))
   const amounts = (resource: string): readonly string[] => {

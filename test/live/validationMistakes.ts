@@ -1,7 +1,7 @@
 import { isMapping, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { randomOf } from './celRandom.ts'
 
-/** Random one-field mistakes in manifests. Nothing here knows a kind or a validation rule. */
+/** Generates random single-field mutations of manifests, without knowledge of any schema. */
 
 type Path = readonly (string | number)[]
 
@@ -54,7 +54,7 @@ const badTexts = (text: string): readonly string[] => [
 
 const fieldName = (path: Path): string => String(path.findLast(key => typeof key === 'string'))
 
-/** The type, the request URL and the fields that the API server manages stay as they are. */
+/** Excludes the type, fields that appear in the request URL and server-managed fields. */
 function isEditable({ path: [top, second] }: Place, isUpdate: boolean): boolean {
   if (top !== 'metadata') return top !== 'apiVersion' && top !== 'kind' && top !== 'status'
   return second === 'labels' || second === 'annotations' || (second === 'name' && !isUpdate)
@@ -62,7 +62,7 @@ function isEditable({ path: [top, second] }: Place, isUpdate: boolean): boolean 
 
 export class Mistakes {
   readonly #random: () => number
-  /** The values that the manifests have under each field name. */
+  /** All fields of the manifests, grouped by name. */
   readonly #values: ReadonlyMap<string, readonly Place[]>
 
   constructor(seed: number, manifests: readonly JsonObject[]) {
@@ -100,7 +100,7 @@ export class Mistakes {
     return [
       {},
       Object.fromEntries(fields.map(([name, child]) => [name === renamed ? misspelled : name, child])),
-      // A field that belongs in a similar place.
+      // Add a field from a similar object.
       Object.fromEntries([
         ...fields,
         ...(childrenOf(other).length > 0 ? [this.pick(childrenOf(other))] : []),

@@ -127,7 +127,7 @@ describe('a Helm release', () => {
     stream.close()
     return revisions[0]
   }
-  /** Rewrites revision 2, as a killed or an older Helm would have left it. */
+  /** Rewrites revision 2 to simulate an interrupted or older Helm. */
   async function store(status: string, ageMinutes: number, manifest = ''): Promise<void> {
     const secret = JSON.parse((await kubectl(`get secret -n rel ${storage(2).name} -o=json`)).stdout)
     const stored = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())

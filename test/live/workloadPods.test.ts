@@ -268,7 +268,7 @@ describe('Pod verdicts and the real controllers', () => {
     '$kind against $cause',
     ({ cause, object, index }) => {
       const reported = withoutPodName(failureOf(object.metadata.name))
-      // Only a dry run can tell a webhook's response.
+      // A webhook's response is known only from a dry run.
       if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
       for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
         expect([trace?.verdict, trace?.pods?.verdict]).toEqual(['allowed', 'denied'])

@@ -1,4 +1,4 @@
-/** Texts become plans, plans become runs: on a real server, with conflicts, other writers, and what is dropped. */
+/** Planning and sending writes on a real server: conflicts, concurrent writers and removed fields. */
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -115,7 +115,7 @@ it('fields of other managers are conflicts: taken, left, or not managed any more
     { field: 'spec.template.spec.containers[name=web].image', mine: 'nginx:2', theirs: 'nginx:1' },
   ])
   const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
-  // One is left to its manager, the other is taken.
+  // Leave one field to its manager and take ownership of the other.
   const some = await app.plan(text, { method: apply(true), leave: replicas })
   expect(some.steps[0]?.problem).toBeUndefined()
   expect(some.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
@@ -130,14 +130,14 @@ it('fields of other managers are conflicts: taken, left, or not managed any more
     replicas: 2,
     template: { spec: { containers: [{ image: 'nginx:2' }] } },
   })
-  // What a later writer claims is a conflict again, whatever was agreed to before.
+  // A write after the review causes a new conflict, even if the plan was forced.
   const forced = await app.plan(deployment('contested', 'nginx:3', null), { method: apply(true) })
   await cluster.apply(deployment('contested', 'nginx:2', 5))
   const refused = await app.over(await app.send(forced))
   expect(refused.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
   const again = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
   expect((await app.over(await app.send(again))).phase).toBe('done')
-  // The field stays, and an apply without it does not remove it.
+  // Releasing ownership must not remove the field.
   const owned = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
   const done = await app.over(await app.send(owned))
   expect(done.phase).toBe('done')
@@ -285,7 +285,7 @@ it('create, replace and the three patches are asked about and sent', async () =>
     ['strategic', 'data:\n  c: "3"\n'],
     ['json', '- { op: add, path: /data/d, value: "4" }'],
   ] as const) {
-    // What was written needs its draft no more: each is a new one.
+    // A successful write discards its draft, so open a new one each time.
     const { id } = await opened()
     const run = await app.write(text, { draft: id, method: { type: 'patch', form } })
     expect(run.phase, form).toBe('done')
@@ -319,7 +319,7 @@ it('a write is undone from the journal, later changes of others stay, and nothin
     canUndo: true,
   })
   await cluster.kubectl(['patch', 'configmap', 'undone', '--type=merge', '-p', '{"data":{"z":"theirs"}}'])
-  // Another version by the time it is sent is no obstacle: nobody touched what it puts back.
+  // An unrelated change after the review does not block the undo.
   const reviewed = await handlers['writes.undo']({ entries: [(await last()).id] }, never)
   await cluster.kubectl(['annotate', 'configmap', 'undone', 'seen=by-another'])
   expect((await app.over(await app.send(reviewed))).phase).toBe('done')
@@ -369,7 +369,7 @@ it('protected contexts are planned for and never written to; a name is typed whe
   await expect(app.send(typed, { typed: 'something else' })).rejects.toThrow(/type/)
   const ready = await app.plan(text)
   await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, never)
-  // Protected after it was planned: refused where it leaves.
+  // The context became read-only after planning, so the write fails when it is sent.
   const run = await app.over(await app.send(ready))
   expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { reason: 'ProtectedContext' } })
   const plan = await app.plan(text)
@@ -416,7 +416,7 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
   expect(told.get('spec.selector')).toBe('mine: your change')
   expect(told.get('spec.type')).toMatch(/^defaulting/)
   expect((await app.write(text)).phase).toBe('done')
-  // A selector is owned as a whole: who edits one key of it applies all of it.
+  // A selector is atomic, so editing one key applies the whole map.
   const services = { group: '', version: 'v1', resource: 'services' }
   const { id } = await app.engine.handlers['writes.openDraft'](
     { context: app.context, ref: ref(services, 'labelled') },

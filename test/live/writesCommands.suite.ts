@@ -1,4 +1,4 @@
-/** `gatehouse diff` and `gatehouse apply` on a real server, with the exit codes that scripts count on. */
+/** Tests `gatehouse diff` and `gatehouse apply` on a real server, including their exit codes. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -39,7 +39,7 @@ it('diff tells what would change and by its exit code whether, apply asks the se
   const asked = await gatehouse(['apply', '-f', folder, '-R', '--dry-run=server'])
   expect(asked).toMatchObject({ code: 0, stdout: expect.stringContaining('created (server dry run)') })
   expect((await gatehouse(['diff', '-f', folder])).code).toBe(1)
-  // Nobody is there to be asked.
+  // Without a terminal, apply cannot prompt for confirmation.
   expect((await gatehouse(['apply', '-f', folder])).code).toBe(2)
   const written = await gatehouse(['apply', '-f', folder, '-R', '--yes'])
   expect(written).toMatchObject({ code: 0, stderr: '' })

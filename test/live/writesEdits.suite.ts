@@ -1,4 +1,6 @@
-/** What is stored is what was written and shown: edits at random, decisions of conflicts, causes, order, and the way back. */
+/**
+ * Checks that stored objects match the manifest and the review: random edits, conflicts, ordering and undo.
+ */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { changesOf, compare, printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import type { Plan, Run } from '#shared/ipc/index.ts'
@@ -52,13 +54,13 @@ afterAll(async () => {
   await app?.stop()
 })
 
-/** What the server makes of a text that is put whole in the place of its object; a controller may come in between. */
+/** Returns the dry-run result of a PUT. Retries if a controller causes a conflict. */
 async function asPut(text: string): Promise<KubeObject | null> {
   const [step] = (await app.plan(text, { method: { type: 'replace' } })).steps
   return step?.problem?.status === 409 ? asPut(text) : (step?.result ?? null)
 }
 
-/** Edits an object of several managers towards another one; tells how it was sent, and what went wrong. */
+/** Randomly edits an object that has several managers. Returns the HTTP method and any errors. */
 async function editedAtRandom(
   index: number,
 ): Promise<{ readonly method: string; readonly faults: readonly unknown[] }> {
@@ -67,7 +69,7 @@ async function editedAtRandom(
   const of = { resource, namespace, name: `e${index % objectCount}` }
   await app.write(textOf(make(draw, of.name)), by(draw.of(managers)))
   const draft = await draftOf(of)
-  // Half of the edits only add and change, as most do; the others put anything in the place of what is there.
+  // Half of the edits only add or change fields. The others replace the whole content.
   const other = textOf(make(draw, of.name))
   const added = draw.isOneIn(2) ? (await app.plan(other, by('nobody'))).steps[0]?.result : null
   const text = added ? textOf(withoutServerFields(added)) : other

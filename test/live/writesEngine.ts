@@ -1,4 +1,4 @@
-/** The engine in this process on a real control plane, as tests of the write path use it. */
+/** An in-process engine connected to a real control plane, for write tests. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,7 +17,7 @@ export interface WritingEngine {
   send(plan: Plan, more?: { readonly typed?: string; readonly only?: number[] }): Promise<string>
   runOf(id: string): Run
   over(id: string): Promise<Run>
-  /** Plans, sends and waits for the end. */
+  /** Plans and sends a write, and waits for it to finish. */
   write(text: string, more?: Partial<PlanParams>): Promise<Run>
   draftOf(id: string): Draft
   get(ref: ObjectRef): Promise<KubeObject>

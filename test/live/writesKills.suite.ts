@@ -1,4 +1,4 @@
-/** The program is killed while somebody edits and writes: nothing that was saved is lost, and what was sent is told. */
+/** Kills the process during editing and writing, then checks the recovered drafts and write outcomes. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -21,7 +21,7 @@ beforeAll(() => {
   cluster = sharedCluster()
 })
 
-/** Numbers that are drawn, the same in every run (mulberry32). */
+/** Creates a seeded pseudorandom number generator (mulberry32). */
 function drawn(seed: number): () => number {
   let state = seed
   return () => {
@@ -32,7 +32,7 @@ function drawn(seed: number): () => number {
   }
 }
 
-/** Where a program ends: after a line it says, some milliseconds later; or when its write is on the way. */
+/** When to kill the process: `delayMs` after it prints the line `after`, or during its request. */
 interface End {
   readonly after: string
   readonly millis: number
@@ -48,7 +48,7 @@ function endsOf(count: number, random: () => number): readonly End[] {
   })
 }
 
-/** Runs a program until its end; gives the last text that it was told is saved, in characters. */
+/** Returns the process's output and the number of characters that it typed and saved. */
 async function killed(
   thief: AnswerThief,
   home: string,
@@ -81,7 +81,7 @@ function draftsOf(app: WritingEngine): readonly DraftSummary[] {
   return drafts
 }
 
-/** What is wrong after a restart; empty: nothing was lost, and what is told is true. */
+/** Kills and restarts the app. Returns an error message, or an empty string if it recovered. */
 async function faultOf(thief: AnswerThief, end: End, index: number): Promise<string> {
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-killed-'))
   const name = `killed-${index}`

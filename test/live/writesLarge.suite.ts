@@ -1,4 +1,4 @@
-/** Many documents, and one that is as large as they come. */
+/** Writes with many documents or one very large document. */
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { printYaml } from '#shared/diff/index.ts'

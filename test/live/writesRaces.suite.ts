@@ -1,4 +1,4 @@
-/** Writes among other writers and on bad connections: nothing is lost, nothing is done twice, and what came of it is told. */
+/** Writes with concurrent writers and unreliable connections must not be lost or duplicated. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isMapping, type ObjectRef } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
@@ -12,7 +12,7 @@ import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
 let cluster: Cluster
 let app: WritingEngine
-/** Of another person. */
+/** Simulates a second user. */
 let other: WritingEngine
 const never = new AbortController().signal
 
@@ -77,7 +77,7 @@ it('an object that another one changes all the time is edited and saved without 
         draft: id,
         method: round % 2 === 0 ? apply(true) : { type: 'replace' },
       })
-      // The review is read while the other one goes on; it is sent once, and never tried again.
+      // The other writer continues during the review. The plan must succeed without a manual retry.
       await eventually(
         'the other one wrote since',
         async () =>
@@ -161,7 +161,7 @@ it('a connection cut between sending and the answer: the outcome is found out, a
       made.note,
       made.phase === 'done' && made.note.includes('an update by gatehouse'),
     )
-    // Nobody can say which object a lost name belongs to.
+    // The generated name is lost with the response, so the outcome is unknown.
     thief.stealNext('/configmaps?')
     const named = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { generateName: made- }\n'
     const generated = await send(named, { method: { type: 'create' } })

@@ -1,4 +1,4 @@
-/** A program that edits an object until it is killed: says on its output how far it is. Arguments: kubeconfig, home, name. */
+/** Edits an object and prints its progress until it is killed. Arguments: kubeconfig, home, name. */
 import { flushCompileCache } from 'node:module'
 import { startWriting } from './writesEngine.ts'
 

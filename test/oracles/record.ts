@@ -24,14 +24,14 @@ export interface OracleResponse {
   readonly code: number
   readonly message?: string
   readonly warnings?: readonly string[]
-  /** Of the admitted object. The fixtures mutate nothing else. */
+  /** The labels of the admitted object. The fixtures mutate only labels and annotations. */
   readonly labels?: Readonly<Record<string, string>>
   readonly annotations?: Readonly<Record<string, string>>
 }
 
 export interface OracleRecording {
   readonly seed: number
-  /** The policies and their configuration, as the controller left them. */
+  /** The policies and their configuration, after the controller has reconciled them. */
   readonly objects: readonly KubeObject[]
   readonly responses: readonly OracleResponse[]
 }

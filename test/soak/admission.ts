@@ -1,8 +1,6 @@
 /**
- * Random admission objects and requests, the library against a real control plane, with random seeds:
- *   npm run soak -- --fuzz                       5,000 requests
- *   npm run soak -- --fuzz --requests 600 --seed 7
- * Where the two disagree the request is printed as a case for test/cases/admission/own.
+ * Fuzzes the admission library against a real control plane. Mismatches are printed as test cases.
+ * `npm run soak -- --fuzz [--requests 5000] [--seed N]`
  */
 import { parseArgs } from 'node:util'
 import { asCase } from '../admission/fuzz/asCase.ts'
@@ -26,7 +24,7 @@ if (!(wanted > 0) || !Number.isSafeInteger(firstSeed)) {
   process.exit(2)
 }
 
-/** A server keeps so many policies without being slow about them. */
+/** The number of policy sets that the server can hold without slowing down. */
 const cellsAtOnce = 50
 const requestsPerCell = 12
 

@@ -1,13 +1,13 @@
-/** What goes wrong during a soak: drawn from a seed, so that the same seed makes the same faults. */
+/** Seeded fault injection for soak runs. */
 import type { Fault, FaultProxy } from '../cluster/harness/index.ts'
 
 export interface Victims {
   readonly proxy: FaultProxy
-  /** The engine's process, which is put to sleep as a closed laptop is. */
+  /** The backend process, which is suspended to simulate system sleep. */
   readonly pid: number
 }
 
-/** Until `end` (milliseconds since the epoch) a fault every few seconds. Answers how often each was made. */
+/** Injects a fault every few seconds until `end` (epoch ms). Returns the count of each fault. */
 export async function disturb(
   victims: Victims,
   seed: number,
@@ -73,7 +73,7 @@ export function pause(milliseconds: number): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, milliseconds))
 }
 
-/** Mulberry32: small, and the same everywhere. */
+/** Creates a seeded pseudorandom number generator (mulberry32). */
 function seeded(start: number): () => number {
   let state = start >>> 0
   return () => {

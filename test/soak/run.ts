@@ -1,9 +1,7 @@
 /**
- * Hours of change and of random faults on a real control plane:
- *   npm run soak                                 an hour
- *   npm run soak -- --minutes 1 --seed 7         shorter; the same seed makes the same faults
- * At the end the rows must be those that kubectl prints, nothing may be left, and memory must not have
- * grown, neither in the engine nor in a page that followed.
+ * Runs object churn and random faults on a real control plane. Afterward, the rows must match kubectl, and
+ * neither the backend nor the page may have leaked resources or memory.
+ * `npm run soak -- [--minutes 60] [--seed N]`
  */
 import { parseArgs } from 'node:util'
 import { launchBrowser, openPage } from '../bench/browser.ts'
@@ -43,7 +41,7 @@ for (const leftover of result.leftovers) console.log(`left: ${leftover}`)
 report('soak.leftovers', result.leftovers.length, 'kinds of objects', '0')
 report('soak.main.live', result.live, 'MiB')
 console.log(`living in main over the time: ${result.course.map(each => each.toFixed(1)).join(', ')} MiB`)
-// Minutes say little of hours: objects of the first rounds are still being added.
+// Short runs only report memory growth, because the object count is still increasing.
 const bound = minutes >= 30 ? '4' : 'report'
 report('soak.main.slope', result.slope, 'MiB an hour', bound)
 if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB an hour', bound)

@@ -1,4 +1,4 @@
-/** Bytes in use at a moment, in milliseconds since the epoch. */
+/** Memory use at time `at`, in milliseconds since the epoch. */
 export interface MemorySample {
   readonly at: number
   readonly bytes: number
@@ -6,7 +6,7 @@ export interface MemorySample {
 
 export const mebibyte = 1024 * 1024
 
-/** Growth in MiB an hour by least squares, over the later three quarters: the first fills caches. */
+/** Least-squares growth in MiB per hour. Skips the first quarter, during which caches fill. */
 export function slopeOf(samples: readonly MemorySample[]): number {
   const later = samples.slice(Math.floor(samples.length / 4))
   const mean = (value: (sample: MemorySample) => number): number =>
@@ -21,7 +21,7 @@ export function slopeOf(samples: readonly MemorySample[]): number {
   return ((product / square) * 3_600_000) / mebibyte
 }
 
-/** Means of so many equal parts of the time, in MiB: whether it grows, or grew once. */
+/** Mean MiB for each of `parts` equal intervals, to distinguish steady growth from a single jump. */
 export function courseOf(samples: readonly MemorySample[], parts: number): readonly number[] {
   const size = Math.ceil(samples.length / parts)
   return Array.from({ length: Math.ceil(samples.length / size) }, (_, part) => {

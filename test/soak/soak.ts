@@ -1,7 +1,4 @@
-/**
- * Change and random faults on a real control plane, for as long as is asked for. At the end every row
- * must be the one that kubectl prints, and closing must leave nothing behind.
- */
+/** Runs object churn and random faults, then compares the rows with kubectl and checks for leaks. */
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { pageHeap, paintedRows } from '../bench/browser.ts'
@@ -17,31 +14,31 @@ import { courseOf, type MemorySample, mebibyte, slopeOf } from './slope.ts'
 export interface SoakOptions {
   readonly minutes: number
   readonly seed: number
-  /** A page that follows the same context meanwhile; without one only the engine is soaked. */
+  /** A page that shows the same context during the run. Omit it to test only the backend. */
   readonly page?: Page
 }
 
 export interface SoakResult {
   readonly changes: number
   readonly faults: ReadonlyMap<string, number>
-  /** What differs from kubectl's rows, by kind, in words; empty where nothing does. */
+  /** Differences from kubectl's rows, by kind. */
   readonly differences: ReadonlyMap<string, readonly string[]>
-  /** What was open or alive after everything was closed and had not been before, in words. */
+  /** Resources and objects that remained after everything was closed. */
   readonly leftovers: readonly string[]
-  /** Living memory of the engine in MiB, and its growth in MiB an hour. */
+  /** The backend's final live memory in MiB. `slope` is its growth in MiB per hour. */
   readonly live: number
-  /** What lived in the engine over the time, in MiB. */
+  /** The backend's live memory over time, in MiB. */
   readonly course: readonly number[]
   readonly slope: number
-  /** Growth of the page's heap in MiB an hour; absent without a page. */
+  /** Growth of the page's heap in MiB per hour, if there is a page. */
   readonly pageSlope?: number
 }
 
-/** Objects changed each second, of both kinds together. */
+/** Changes per second, for Pods and ConfigMaps combined. */
 const rate = 50
 /** Covers a stalled connection followed by a sleep (faults.ts). */
 const maxStallMs = 30_000
-/** Kinds that are followed, in namespaces few enough that their rows fit one window. */
+/** The rows of each kind must fit in one table window. */
 const followed = [
   { group: '', version: 'v1', resource: 'configmaps' },
   { group: '', version: 'v1', resource: 'pods' },
@@ -77,12 +74,12 @@ export async function runSoak(options: SoakOptions): Promise<SoakResult> {
 
 async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promise<SoakResult> {
   const { cluster, proxy, app, client } = soaked
-  // What the first use makes once and for all is there from now on, and no leftover.
+  // Warm up first, so that one-time allocations are not counted as leaks.
   await (await openViews(soaked)).close()
   const before = await held(soaked)
   const views = await openViews(soaked)
   if (page !== undefined) {
-    // The token of the address is used up; another page of the same user shows the session key.
+    // The URL's one-time token is already used, so authenticate with the session key.
     await page.addInitScript(key => sessionStorage.setItem('gatehouse.session', key), client.session)
     await page.goto(
       `${new URL(app.address).origin}/#/c/${encodeURIComponent(views.context)}/l/core/v1/configmaps`,
@@ -104,7 +101,7 @@ async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promi
     differences.set(kind, await untilEqual(cluster, kind, view, 130_000, maxStallMs))
   if (page !== undefined) await page.close()
   await views.close()
-  // What was given up goes a moment later: timers that run out, sockets that close.
+  // Timers and sockets are released asynchronously, so retry.
   let leftovers = newly(before, await held(soaked))
   for (let tries = 0; leftovers.length > 0 && tries < 10; tries++) {
     await pause(2000)
@@ -155,7 +152,7 @@ interface OpenViews {
 
 const isFromFile = ({ origin }: { readonly origin: string }): boolean => origin === 'kubeconfig'
 
-/** Round after round of changes, each in a namespace whose objects the next but three takes up. */
+/** Churns objects until `end`, rotating through four namespaces. Returns the number of changes. */
 async function change(cluster: Cluster, seed: number, end: number): Promise<number> {
   let made = 0
   for (let round = 0; Date.now() < end; round++) {
@@ -178,7 +175,7 @@ async function sample(end: number, into: MemorySample[], read: () => Promise<num
   }
 }
 
-/** What the engine holds open and alive, by name. */
+/** Counts the backend's live objects, connections, watches and files. */
 async function held({ proxy, app, heap }: Soaked): Promise<ReadonlyMap<string, number>> {
   const { connections, openWatches } = await proxy.stats()
   return new Map([

@@ -1,16 +1,13 @@
 /**
- * Terminals, forwards, copies and logs at full size, with faults at random:
- *   npm run soak -- --streams                       all scenarios
- *   npm run soak -- --streams --only terminals      one of them
- *   npm run soak -- --streams --seed 7              the same seed makes the same faults
- * Each is a test file that CI runs with less: what is larger here stands in its environment.
+ * Runs the terminal, port-forward, transfer and log tests at full scale, with random faults.
+ * `npm run soak -- --streams [--only terminals] [--seed N]`
  */
 import { parseArgs } from 'node:util'
 import { runPackage } from '../../build/run-tool.ts'
 
 interface Scenario {
   readonly name: string
-  /** The test file that loads the suite of that name, which reads the environment. */
+  /** The test file that loads the suite. */
   readonly file: string
   readonly env: Readonly<Record<string, string>>
 }
@@ -59,7 +56,7 @@ if (chosen.length === 0 || !Number.isSafeInteger(Number(values.seed))) {
 let failed = 0
 for (const { name, file, env } of chosen) {
   console.log(`streams: ${name}, seed ${values.seed}`)
-  // One at a time: each begins a control plane of its own.
+  // Run sequentially, because each starts its own control plane.
   const { code } = await runPackage('vitest', ['run', '--project', 'live', file, '-t', `^${name} `], {
     env: { GATEHOUSE_STREAM_SEED: values.seed, ...env },
   })

@@ -22,7 +22,7 @@ export interface CliResult {
   readonly stderr: string
 }
 
-/** An environment that keeps the product away from the developer's own settings, on every platform. */
+/** Builds an environment that isolates Gatehouse from the developer's settings on every platform. */
 export function isolatedEnv(home: string): Record<string, string> {
   return {
     PATH: process.env.PATH ?? '',

@@ -12,7 +12,7 @@ const endPattern = new RegExp(`${endMarker}(\\d+)\n$`)
 /** Shared by all test files of a worker. An idle process ends when the worker ends. */
 const idleHosts: ChildProcess[] = []
 
-/** Returns an idle or new process for one call of `runIn`. */
+/** Returns an idle or new process for one call of `runInHost`. */
 export function acquireHost(home: string): ChildProcess {
   const host = idleHosts.pop()
   return host?.connected ? host : startHost(home)

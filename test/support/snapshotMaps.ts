@@ -10,7 +10,7 @@ let home: string
 export let engine: Awaited<ReturnType<typeof createEngine>>
 let files = 0
 
-/** Gives the calling test file an engine. */
+/** Registers hooks that create and close an engine for the calling test file. */
 export function setUpEngine(): void {
   beforeAll(async () => {
     home = await mkdtemp(join(tmpdir(), 'engine-map-'))

@@ -16,7 +16,7 @@ interface Said {
   readonly detail?: string
 }
 
-/** Answers every message box with one of its buttons, and keeps what was said. */
+/** Makes every message box return button index `response`, and records its options. */
 export function answerDialogs(desktop: Desktop, response: number): Promise<void> {
   return desktop.evaluate(({ dialog }, button) => {
     const said: unknown[] = []
@@ -36,7 +36,7 @@ export function saidBy(desktop: Desktop): Promise<readonly Said[]> {
   )
 }
 
-/** Clicks an item of the application menu, which must not be disabled. */
+/** Clicks an application menu item once it is enabled. */
 export async function choose(desktop: Desktop, id: string): Promise<void> {
   await expect.poll(() => isEnabled(desktop, id)).toBe(true)
   await desktop.evaluate(({ Menu }, item) => {
@@ -82,7 +82,7 @@ function kubeconfig(context: string, server: string): string {
   })
 }
 
-/** A server that hangs up on everyone and counts them. */
+/** Starts a server that counts connections and closes them immediately. */
 async function rudeServer(): Promise<{ server: string; connections: () => number; close: () => void }> {
   let connections = 0
   const listener = createServer(socket => {
@@ -105,7 +105,7 @@ const openUrl = (desktop: Desktop, url: string): Promise<void> =>
     app.emit('open-url', { preventDefault: () => undefined }, link)
   }, url)
 
-/** What the desktop application does, the same on the real Electron and on the stand-in. */
+/** Defines the tests that run on both real Electron and the mock. */
 export function desktopJourneys(start: StartDesktop): void {
   test('the sample cluster is shown, works by the menu, and ends with nothing left', () => worksByMenu(start))
   test('a link from outside opens a context only when the person says so', () => asksBeforeLinks(start))
@@ -202,13 +202,13 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   await dialog.getByRole('button', { name: 'Open payments' }).click()
   await expect.poll(() => rude.connections()).toBeGreaterThan(0)
   await expect(page.getByRole('main')).toContainText('Cannot connect to payments')
-  // The context is open: the next link goes there unasked.
+  // The context is now open, so the next link needs no confirmation.
   await openUrl(desktop, 'gatehouse://c/payments/webhooks')
   await expect.poll(() => page.url()).toContain('/webhooks')
   await expect(dialog).toHaveCount(0)
 
   await test.step('waking brings the connection back at once, and is not repeated in a burst', async () => {
-    // The pause grows with each retry, so the next connection comes from waking.
+    // The backoff grows with each retry, so the next connection is caused by the resume event.
     const attempted = rude.connections()
     await expect.poll(() => rude.connections()).toBeGreaterThan(attempted)
     const before = rude.connections()
@@ -267,11 +267,11 @@ async function remembersItsWindow(start: StartDesktop): Promise<void> {
     ({ BrowserWindow }, place) => BrowserWindow.getAllWindows()[0]?.setBounds(place),
     bounds,
   )
-  // The frame of the window takes its part, where there is one.
+  // Allow for the window frame.
   await expect
     .poll(() => first.page.evaluate(width => Math.abs(width - innerWidth), bounds.width))
     .toBeLessThan(50)
-  // A bare X server, without a window manager, maximises nothing.
+  // Maximizing has no effect on an X server without a window manager.
   const isMaximised = await first.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows()
     window?.maximize()
@@ -305,7 +305,7 @@ async function staysAlone(start: StartDesktop): Promise<void> {
         return error instanceof Error ? error.name : 'refused'
       }
     }
-    // By a gesture of the person, as a button of the page does.
+    // This counts as a user gesture, like a click on a Copy button.
     const copying = await outcome(() => navigator.clipboard.writeText('text').then(() => 'copied'))
     const permission = (name: string) =>
       outcome(async () => (await navigator.permissions.query({ name: name as PermissionName })).state)
@@ -325,7 +325,7 @@ async function staysAlone(start: StartDesktop): Promise<void> {
       copying,
       opened: await outcome(() => window.open(foreign)),
       fetched: await outcome(() => fetch(foreign)),
-      // Later, since what a test evaluates may itself use eval.
+      // Deferred, because eval is allowed while `page.evaluate` is running.
       evaluated: await new Promise(resolve => {
         setTimeout(() => resolve(outcome(() => new Function('return 2')())), 0)
       }),
@@ -350,17 +350,17 @@ async function staysAlone(start: StartDesktop): Promise<void> {
   await isStillLive(page)
   expect(await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length, null)).toBe(1)
   other.close()
-  // What was tried is reported, and nothing else.
+  // Only the blocked attempts may be logged.
   await quitClean(desktop, [
     /Content Security Policy|Refused to|https:\/\/127\.0\.0\.1|ERR_BLOCKED|ERR_ABORTED/,
   ])
 }
 
-/** What the page had open goes on. */
+/** Asserts that the page's existing subscriptions still work. */
 async function isStillLive(page: Page): Promise<void> {
   await expect(pods(page).nth(3)).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
-  // By the stream that was open before: main answers it with other rows.
+  // Filtering uses the existing stream to the main process.
   await filter.fill('called like no pod')
   await expect(pods(page).nth(1)).toBeHidden()
   await filter.fill('')
@@ -380,7 +380,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
   await expect
     .poll(async () => (await saidBy(desktop)).map(({ message }) => message))
     .toEqual(['The Gatehouse window crashed'])
-  // Playwright gives up a page that crashed: main is asked what the new one shows.
+  // Playwright cannot use a crashed page, so inspect the reloaded one through the main process.
   const shown = () =>
     desktop.evaluate(
       ({ BrowserWindow }) =>

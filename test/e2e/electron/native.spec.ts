@@ -1,4 +1,4 @@
-// Native menus, dialogs and the app's life cycle, as far as the stand-in models them.
+// Native menus, dialogs and the app lifecycle, to the extent that the mock supports them.
 
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-// The real electron-updater against a local feed, with the stand-in posing as an AppImage.
+// Tests the real electron-updater against a local feed, with the mock simulating an AppImage.
 import { createHash } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

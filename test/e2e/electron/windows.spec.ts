@@ -1,4 +1,4 @@
-// Several windows, menu accelerators and the quit question, on the mock.
+// Tests multiple windows, menu accelerators and the quit confirmation on the Electron mock.
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

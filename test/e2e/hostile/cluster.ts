@@ -15,8 +15,8 @@ export interface HostileCluster {
 }
 
 /**
- * A cluster whose API server sends whatever it likes, behind a kubeconfig with hostile names.
- * @param objects what it has besides the sample
+ * Starts an API server that serves malicious content, with a kubeconfig that has malicious names.
+ * @param objects objects to serve in addition to the sample cluster's
  */
 export async function startHostile(objects = hostileObjects()): Promise<HostileCluster> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-hostile-'))
@@ -31,7 +31,7 @@ export async function startHostile(objects = hostileObjects()): Promise<HostileC
   const kubeconfig = join(folder, 'config')
   await writeFile(
     kubeconfig,
-    // JSON is YAML.
+    // JSON is valid YAML.
     JSON.stringify({
       apiVersion: 'v1',
       kind: 'Config',
@@ -57,7 +57,7 @@ interface Forwarder {
   close(): void
 }
 
-/** A TCP port in front of the socket, which is all the in-memory server listens on. */
+/** Forwards a TCP port to the socket, because the in-memory server does not listen on TCP. */
 async function forward(socketPath: string): Promise<Forwarder> {
   const sockets = new Set<Socket>()
   const listener = createServer(client => {

@@ -1,14 +1,13 @@
 import { expect, type Page } from '@playwright/test'
 
 /**
- * Texts in the document, and in what a screen reader or a tooltip would show of it, that hold a
- * character which shows as nothing; tab and line breaks are not such. What a field holds counts
- * too, unless it is being typed into.
+ * Finds text nodes, tooltips and accessible labels that contain invisible characters other than tabs and line
+ * breaks.
  */
 export function hiddenTexts(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const hidden =
-      // biome-ignore lint/suspicious/noMisleadingCharacterClass: each character is meant by itself
+      // biome-ignore lint/suspicious/noMisleadingCharacterClass: characters are matched individually
       /[\u{0}-\u{8}\u{b}\u{c}\u{e}-\u{1f}\u{7f}-\u{9f}\u{ad}\u{61c}\u{115f}\u{1160}\u{180e}\u{200b}\u{200e}\u{200f}\u{2028}-\u{202e}\u{2060}-\u{206f}\u{3164}\u{feff}\u{ffa0}\u{fff9}-\u{fffb}\u{e0000}-\u{e007f}\u{e0100}-\u{e01ef}]/u
     const attributes = ['title', 'aria-label', 'aria-description', 'aria-valuetext', 'alt', 'placeholder']
     const found: string[] = []
@@ -35,7 +34,7 @@ export function hiddenTexts(page: Page): Promise<readonly string[]> {
   })
 }
 
-/** A longer text would stop the page while it is laid out; see renderer/platform/jsx. */
+/** Laying out longer text would freeze the page. */
 const mostText = 60_000
 
 function longestText(page: Page): Promise<number> {
@@ -48,13 +47,13 @@ function longestText(page: Page): Promise<number> {
   })
 }
 
-/** Elements that only markup made of cluster content could have brought. */
+/** Finds elements that could exist only if cluster content had been rendered as HTML. */
 export function foreignElements(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const isOurs = (address: string): boolean =>
       address.startsWith('#') || new URL(address, location.href).origin === location.origin
     const found = [
-      // An editor puts empty images beside its marks to guide the cursor.
+      // CodeMirror inserts empty images next to widgets for cursor positioning.
       ...document.querySelectorAll(
         'iframe, object, embed, base, form[action], body script, img:not(.cm-widgetBuffer)',
       ),
@@ -69,7 +68,7 @@ export function foreignElements(page: Page): Promise<readonly string[]> {
   })
 }
 
-/** What cluster content shows on the page as it is now is text, all of it visible, and harms nothing. */
+/** Asserts that cluster content is rendered as visible plain text and has had no side effects. */
 export async function expectInert(page: Page, where: string): Promise<void> {
   expect.soft(await page.evaluate(() => 'attacked' in window), `${where}: code ran`).toBe(false)
   expect.soft(await foreignElements(page), `${where}: markup`).toEqual([])

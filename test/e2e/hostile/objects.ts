@@ -2,7 +2,6 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { isSoak } from '../../support/soak.ts'
 import { allAttacks, attacks, hostileMap, mega } from './strings.ts'
 
-/** An object and the place it is stored at. */
 export interface Placed {
   readonly group: string
   readonly resource: string
@@ -278,7 +277,7 @@ function admissionObjects(): readonly Placed[] {
   ]
 }
 
-/** A megabyte where a word is expected. */
+/** Objects with megabyte-long values in fields that are normally short. */
 function megaObjects(): readonly Placed[] {
   const condition = {
     type: 'Ready',
@@ -308,7 +307,7 @@ function megaObjects(): readonly Placed[] {
   ]
 }
 
-/** What a hostile server can send: names, keys, values and shapes that no real API server takes. */
+/** Returns objects with names, keys, values and shapes that a real API server would reject. */
 export function hostileObjects(): readonly Placed[] {
   const crowded = Object.fromEntries(
     Array.from({ length: 5500 }, (_, index) => [`key-${index}<b>`, `value ${index}`]),

@@ -1,11 +1,11 @@
-/** Texts that would do something if anything but text were made of them. */
+/** Strings that are harmful unless they are rendered as plain text. */
 export const attacks = {
   image: '<img src=x onerror="window.attacked=1">',
   script: '</script><script>window.attacked=1</script>',
   vector: '<svg onload="window.attacked=1"><a href="javascript:window.attacked=1">x</a></svg>',
   link: 'javascript:window.attacked=1',
   foreign: '<link rel=stylesheet href=//evil.example/x.css><iframe src=//evil.example></iframe>',
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: a template is what it attacks
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: tests template injection
   template: '{{constructor.constructor("window.attacked=1")()}} ${window.attacked=1} %s %o',
   reversed: 'invoice\u202Egnp.exe',
   isolated: '\u2067right\u2066left\u2069\u2069',
@@ -25,10 +25,9 @@ export const attacks = {
 
 export const allAttacks: readonly string[] = Object.values(attacks)
 
-/** A megabyte in one value. */
 export const mega = 'A<b>1</b>\u202E'.repeat(100_000)
 
-/** An object of one’s own keys, `__proto__` among them, as JSON from a server has it. */
+/** Creates a map with malicious keys. `__proto__` is an own property, as after `JSON.parse`. */
 export function hostileMap(value: string): Readonly<Record<string, string>> {
   const entries = [...allAttacks, 'toString', 'hasOwnProperty', 'valueOf', 'then', '$ref', ''].map(
     key => [key, value] as const,

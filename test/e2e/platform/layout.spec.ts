@@ -38,9 +38,9 @@ const audited = [
   }),
 ]
 
-/** What follows a route's path. A route that is not listed is visited without parameters. */
+/** URL suffixes for each route. Unlisted routes are visited without parameters. */
 const parameters: Readonly<Record<string, readonly string[]>> = {
-  // A redirect, and a second address of Trace.
+  // Skipped: a redirect and an alias of Trace.
   start: [],
   pipeline: [],
   map: ['?namespace=', '?namespace=boutique'],
@@ -63,7 +63,7 @@ const viewOf = (page: Page) => page.locator('[data-view-active]')
 const nextFrame = (page: Page) =>
   page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))))
 
-/** Waits until the view and its tab have content that has stopped changing, and nothing says that it is loading. */
+/** Waits until the view has stable content and no loading indicator. */
 async function untilLoaded(page: Page): Promise<string> {
   let last = ''
   await expect(async () => {

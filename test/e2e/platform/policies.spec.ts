@@ -6,7 +6,7 @@ import { expectAccessible } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-/** Runs a job from Overview. An action is a click, a shortcut, or one typed or pasted text with Enter. */
+/** Runs a task from Overview. An action is a click, a shortcut, or text followed by Enter. */
 async function job(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
   expect(actions.length).toBeLessThanOrEqual(3)
   await expect(page).toHaveURL(/\/overview$/)

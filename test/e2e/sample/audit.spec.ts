@@ -60,7 +60,7 @@ test('reported and audited violations share one table, which is grouped, filtere
   await rm(folder, { recursive: true })
 })
 
-/** Goes through ten thousand steps for each object. */
+/** Each slow validation runs 10,000 iterations per object. */
 const slowDraft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -8,7 +8,6 @@ import { goTo, runCommand } from '../navigation.ts'
 const active = (page: Page) => page.locator('[data-view-active]')
 const differences = (page: Page) => active(page).getByRole('table', { name: 'Differences' })
 
-/** Replaces what the editor holds. */
 async function write(page: Page, text: string): Promise<void> {
   await active(page).getByRole('group', { name: 'After' }).getByRole('textbox').focus()
   await page.keyboard.press('ControlOrMeta+a')

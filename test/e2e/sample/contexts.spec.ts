@@ -20,7 +20,7 @@ const kubeconfig = (contexts: readonly { name: string; server: string; namespace
     })),
   })
 
-/** A listener that counts connections and never answers. */
+/** Starts a server that counts connections and never responds. */
 async function silentServer({
   hangsUp = false,
 } = {}): Promise<{ server: string; connections: () => number; close: () => void }> {
@@ -136,7 +136,7 @@ test('five hundred contexts of twenty files are filtered at once and gone throug
   await expect(grid.getByRole('row')).toHaveCount(2)
   await page.keyboard.press('Enter')
   await expect(grid).toBeFocused()
-  // The menu of the context by its key; the settings of it change the row.
+  // `m` opens the context menu.
   await page.keyboard.press('m')
   await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
   await expect(grid.getByRole('row', { name: /^c-19-24 read-only/ })).toBeVisible()
@@ -152,7 +152,7 @@ test('five hundred contexts of twenty files are filtered at once and gone throug
   await expectAccessible(page)
 })
 
-/** Answers as little as makes a context ready. */
+/** Starts a server that serves only /version, which is enough for a context to become ready. */
 async function smallServer(): Promise<{ server: string; close: () => void }> {
   const answers = createHttpServer((request, response) => {
     response.setHeader('content-type', 'application/json')
@@ -187,7 +187,7 @@ test('an open context survives its entry, and what became of it is said', async 
   await writeFile(file, kubeconfig([{ name: 'other', server: 'https://127.0.0.1:1' }]))
   await expect(view.getByText(/mine was removed from/)).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
-  // It stays in the list too, as long as it is open.
+  // The context stays in the list while it is open.
   await page.getByRole('button', { name: 'All contexts' }).click()
   await expect(
     page
@@ -208,7 +208,7 @@ test('an engine session', async ({ page, open, context }) => {
     await second.goto(app.address)
     await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()
     await second.close()
-    // The first window keeps its session over a reload.
+    // The first window keeps its session after a reload.
     await page.reload()
     await expect(page.getByRole('contentinfo')).toContainText('live')
   })

@@ -38,7 +38,7 @@ test('Diagnostics', async ({ page, open }) => {
     await expect(log).toContainText('context ready')
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Pause' }).click()
-    // A fault of the page is written to the log: a new line while it is paused.
+    // Renderer errors are logged, so this adds a line while the log is paused.
     const report = () =>
       page.evaluate(() => {
         void Promise.reject(new Error('made for the log')).catch(error =>

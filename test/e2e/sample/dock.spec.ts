@@ -53,7 +53,7 @@ test('the dock', async ({ page, open }) => {
     await page.keyboard.press('Escape')
     await expect(pods(page)).toBeFocused()
 
-    // What runs nowhere is not offered, and its key says why.
+    // A shell needs a running container, so the shortcut shows an explanation instead.
     await page.keyboard.press('s')
     await expect(page.getByRole('contentinfo')).toContainText('has no running containers')
 
@@ -63,7 +63,7 @@ test('the dock', async ({ page, open }) => {
     await page.keyboard.press('ControlOrMeta+j')
     await expect(tabs(page)).toHaveCount(2)
 
-    // After a reload its logs are there again, and it is as high as it was.
+    // A reload restores the log tab and the dock height.
     await page.reload()
     await expect(tabs(page)).toHaveCount(1)
     expect(await height()).toBe(grown)

@@ -8,7 +8,7 @@ import { closeDialogs, runCommand } from '../navigation.ts'
 const pod = (name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
 
-/** A kubeconfig with one context, so that the start page stays in front. */
+/** Writes a kubeconfig with one context, so that the app stays on the start page. */
 async function someKubeconfig(folder: string): Promise<string> {
   const file = join(folder, 'config')
   const config = {
@@ -116,7 +116,7 @@ test('the Open snapshot dialog', async ({ page, open }) => {
     await expect(dialog.getByRole('list', { name: 'Paths to open' })).toContainText('single.yaml')
     await page.keyboard.type(join(folder, 'dump'))
     await page.keyboard.press('Control+Enter')
-    // What a dump holds is seen on its overview: it may well hold no Pods.
+    // A snapshot opens on Overview, because it may contain no Pods.
     await page.getByRole('heading', { name: /^Overview of (?!Sample)/ }).waitFor()
     await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Pods' }).click()
     const pods = page.getByRole('grid', { name: 'Pods' })

@@ -2,8 +2,6 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 
-// Documents of a server are megabytes: reading them takes its time on a busy machine.
-
 const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api${query}`)
 
 const get = 'GET /api/v1/namespaces/{namespace}/configmaps'

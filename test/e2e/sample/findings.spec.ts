@@ -11,7 +11,7 @@ test('Findings', async ({ page, open, context }) => {
     await expect(list.getByRole('option').first()).toBeVisible()
     await expect(nav.getByRole('link', { name: /Findings.*\d+ high/ })).toBeVisible()
     await expectAccessible(page)
-    // From the filter on to what it left, and through it by the keys of rows.
+    // Enter moves the focus from the filter to the first result.
     await page.getByRole('textbox', { name: 'Filter findings' }).fill('ledger service')
     await page.keyboard.press('Enter')
     const missing = list.getByRole('option', { name: /Service not found/ })

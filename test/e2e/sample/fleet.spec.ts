@@ -53,7 +53,7 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   await expect(comparison).toContainText('- Warn')
   await expect(comparison.getByRole('link', { name: /Open in/ })).toHaveCount(2)
   await expectAccessible(page)
-  // By keyboard alone: to the cell above, and its comparison.
+  // Select the cell above by keyboard.
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('Enter')
   await expect(comparison.getByRole('table', { name: 'Differences' })).toHaveCount(0)

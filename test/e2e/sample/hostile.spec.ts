@@ -8,10 +8,10 @@ import { goTo } from '../navigation.ts'
 import { paletteStatus } from '../pasteError.ts'
 import { openFolds, steps, tracePath, view } from '../trace.ts'
 
-/** Longest turn of the page in milliseconds, on a quiet machine. */
+/** Budget for the longest main-thread task on an idle machine. */
 const longestTurn = 2000
 
-/** What each tab contains once its code and data have loaded. */
+/** Selectors that match once each tab has loaded. */
 const tabContent: Readonly<Record<string, string>> = {
   Summary: 'section:has(> * > h2:text-is("Events")) :is(table, p, [role=status])',
   YAML: '.cm-line',
@@ -26,7 +26,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => cluster.stop())
 
-/** Opens the hostile context; answers how its addresses begin. */
+/** Opens the hostile context and returns its route prefix. */
 async function enter(page: Page, open: (options: object) => Promise<unknown>): Promise<string> {
   await open({ kubeconfig: cluster.kubeconfig })
   const contexts = page.getByRole('grid', { name: 'Contexts' })
@@ -169,7 +169,7 @@ test('every part of a hostile object is text', async ({ page, open }) => {
       await expectInert(page, `${decodeURIComponent(object).slice(0, 60)}, ${tab}`)
     }
   }
-  // What cannot be a name is asked of nobody: as a path it would lead elsewhere.
+  // An invalid name is never requested, because it could cause path traversal.
   await go(page, `${base}/o/${configMap(attacks.path)}/summary`)
   await expect(page.getByText(/is not a valid name/)).toBeVisible()
   await expectInert(page, 'a path for a name')
@@ -251,7 +251,7 @@ test('hostile text in the admission views', async ({ page, open }) => {
     for (const attack of [attacks.image, attacks.reversed, attacks.stacked, attacks.template]) {
       const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
       await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
-      // A namespace of 601 characters is refused. The next request must still be traced.
+      // A 601-character namespace is rejected. The next request must still be traced.
       if (attack === attacks.stacked) await expect(view(page)).toContainText('Could not trace the request')
       else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
       await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)

@@ -170,7 +170,7 @@ test('kinds of the sample open as lists without a fault', async ({ page, open })
   }
 })
 
-/** Elements that reach beyond the window without standing in a scroll area of their own. */
+/** Finds elements that extend past the window and are not inside a scroll container. */
 function beyondTheWindow(): string[] {
   const isInScrollArea = (element: Element): boolean => {
     for (let at = element.parentElement; at !== null && at !== document.body; at = at.parentElement) {

@@ -12,7 +12,7 @@ const lines = (page: Page): Locator => log(page).getByRole('row')
 const strip = (page: Page): Locator => page.getByRole('group', { name: 'Log status' })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name })
 
-/** Lines that are held, as the page tells it. */
+/** Reads the number of buffered lines from the status bar. */
 async function held(page: Page): Promise<number> {
   const [, count = '0'] = /([\d,]+) lines?(?!s?\/s)/.exec((await strip(page).textContent()) ?? '') ?? []
   return Number(count.replaceAll(',', ''))
@@ -27,7 +27,7 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   page,
   open,
 }) => {
-  // A shared engine can be 15 seconds old, and the rollout at 25 seconds deletes the web Pods.
+  // Use a new backend: a shared one can be 15 s old, and the rollout at 25 s deletes the web Pods.
   const { dataFolder } = await open({})
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })

@@ -23,7 +23,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => fleet.stop())
 
-/** Opens a context by the palette. */
+/** Opens a context from the command palette. */
 async function openByName(page: Page, name: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(name)
@@ -33,7 +33,7 @@ async function openByName(page: Page, name: string): Promise<void> {
   if (['east', 'west'].includes(name)) await openPods(page)
 }
 
-/** Starts on the contexts of the fleet and opens some, in this order. */
+/** Starts the app and opens the given contexts in order. */
 async function openFleet(page: Page, open: Open, ...names: readonly string[]): Promise<void> {
   await open({ kubeconfig: fleet.kubeconfig })
   await expect(page.getByRole('grid', { name: 'Contexts' }).getByRole('row').nth(5)).toBeVisible()

@@ -106,7 +106,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Review' }).press('Enter')
   await expect(page.getByRole('dialog')).toContainText('2 of 2 requests selected')
-  // Leaving the review loses nothing of the form, and no review leaves out what is half typed.
+  // Closing the review keeps the form state. A partially typed label disables Review.
   await page.keyboard.press('Escape')
   await expect(dialog(page, 'Labels of 2 deployments')).toContainText('tier=front')
   await page.keyboard.type('x')
@@ -115,7 +115,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await page.keyboard.down('Control')
   await page.keyboard.down('Enter')
   await expect(page.getByRole('dialog')).toContainText('2 of 2 requests selected')
-  // Keys that are still held send nothing.
+  // Key repeat must not submit the review.
   await page.keyboard.down('Enter')
   await page.keyboard.up('Enter')
   await page.keyboard.up('Control')
@@ -125,7 +125,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
 
   await rows.focus()
   await page.keyboard.press('Escape')
-  // The key follows at once: what is deleted is the row that is marked now.
+  // Delete must act on the new active row, even when pressed immediately after moving.
   await page.keyboard.press('Home')
   await page.keyboard.press('j')
   await page.keyboard.press('Delete')
@@ -237,7 +237,7 @@ const wanted = (page: Page) =>
     .locator('dt', { hasText: /^Desired$/ })
     .locator('xpath=following-sibling::dd[1]')
 
-/** Chooses an operation on what is in front, from its button or from the menu beside it. */
+/** Runs an action in the active view, from its button or the Actions menu. */
 async function operate(page: Page, label: string): Promise<void> {
   const menu = active(page).getByRole('button', { name: /^(More actions|Actions)$/ })
   await expect(menu).toBeVisible()
@@ -247,7 +247,7 @@ async function operate(page: Page, label: string): Promise<void> {
   await page.getByRole('menuitem', { name: label }).press('Enter')
 }
 
-/** Sends what is reviewed, and waits until it was taken. */
+/** Submits the review and waits for the write to succeed. */
 async function send(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeEnabled()
   await page.keyboard.press('Control+Enter')

@@ -23,7 +23,7 @@ async function expectRowsBehind(page: Page, grid: string, link: Locator): Promis
 }
 
 test('the counts on Overview', async ({ page, open }) => {
-  // A new engine, so that the sample's rollout does not change the counts.
+  // Use a new backend, so that the sample's rollout does not change the counts.
   await open({})
 
   await test.step('each workload count links to a list with exactly those rows', async () => {

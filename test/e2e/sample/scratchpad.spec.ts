@@ -10,8 +10,6 @@ spec:
     - {name: web, image: "nginx:1.27"}
 `
 
-// Reading what decides takes its time on a busy machine.
-
 async function openScratchpad(page: Page, query = ''): Promise<void> {
   await expect(sidebar(page)).toBeVisible()
   await page.evaluate(text => {
@@ -31,7 +29,7 @@ test('the Playground', async ({ page, open }) => {
     await expect(page.getByRole('textbox', { name: 'Policy' })).toContainText('replica-limits')
     await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible()
     await expectAccessible(page)
-    // Fields of `params` are those of the kind that the policy names.
+    // Completions for `params` come from the policy's `paramKind`.
     await page.getByRole('textbox', { name: 'Policy' }).click()
     await page.keyboard.press('ControlOrMeta+End')
     await page.keyboard.type('  - expression: params.spec.ma')

@@ -6,7 +6,7 @@ import { watchFaults } from '../faults.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 
-/** Another origin of this machine: what a page of ours has no business with. */
+/** A local server on another origin, which the app must never contact. */
 let foreign: Server
 const asked: string[] = []
 plain.beforeAll(async () => {
@@ -23,11 +23,11 @@ plain.beforeEach(() => {
 const elsewhere = (): string => `http://127.0.0.1:${(foreign.address() as AddressInfo).port}`
 
 /**
- * Attempts in the page, and what the tests’ own watch must say of each. Those that make
- * code of text wait a turn: what a test asks the browser to run directly is exempt from the policy.
+ * Forbidden operations and the error that the page monitor must report for each. Calls to eval are deferred,
+ * because code that `page.evaluate` runs directly is exempt from the CSP.
  */
 const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp])[] = [
-  // biome-ignore lint/security/noGlobalEval: its refusal is what is tested
+  // biome-ignore lint/security/noGlobalEval: tests that eval is blocked
   ['code from text', () => void setTimeout(() => globalThis.eval('1'), 0), /policy: script-src eval/],
   [
     'a function from text',
@@ -142,7 +142,7 @@ plain(
       plainExpect(faults).toEqual([])
       for (const [name, attempt, expected] of attempts) {
         const before = faults.length
-        // Some throw and some do not; what counts is what happened.
+        // Only some attempts throw, so check the reported errors instead.
         await page.evaluate(attempt as (origin: string) => unknown, elsewhere()).catch(() => null)
         await plainExpect.poll(() => faults.slice(before).join('\n'), { message: name }).toMatch(expected)
       }

@@ -140,7 +140,7 @@ test('editor and shortcut settings', async ({ page, open }) => {
     await page.keyboard.press('t')
     await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
     await expectAccessible(page)
-    // Escape also closes the offer, and Change asks again.
+    // Escape dismisses the Reassign prompt, and Change starts recording again.
     await page.keyboard.press('Tab')
     await page.keyboard.press('Tab')
     await expect(page.getByRole('button', { name: 'Reassign' })).toBeFocused()
@@ -193,7 +193,7 @@ test('what is stored is measured, cleared, and taken elsewhere', async ({ page, 
   await dialog.getByRole('textbox').fill('{"theme": "dark"}')
   await dialog.getByRole('button', { name: 'Import' }).click()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
-  // The page shows what was chosen before it is written.
+  // The page applies settings before they are written to disk.
   await expect(async () => {
     const kept = await readFile(
       join(settingsFolder(isolatedEnv(app.dataFolder), process.platform), 'settings.json'),

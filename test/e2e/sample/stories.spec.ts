@@ -59,7 +59,7 @@ test('an outage: pods do not come back while the service behind a Fail webhook i
   await page.keyboard.press('/')
   await page.keyboard.type('gateway namespace=payments')
   const pods = page.getByRole('grid', { name: 'Pods' })
-  // Three pods and the head.
+  // Three Pods and the header row.
   await expect(pods).toHaveAttribute('aria-rowcount', '4')
   await page.keyboard.press('Enter')
   await page.keyboard.press('g')

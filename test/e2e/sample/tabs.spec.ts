@@ -42,7 +42,7 @@ const tabs = (page: Page) => page.getByRole('navigation', { name: 'Tabs' })
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 const titles = (page: Page) => tabs(page).getByRole('link').allInnerTexts()
 
-/** How far a table is scrolled, and the name in its active row. */
+/** Returns a table's scroll offset and the name in its active row. */
 function placeIn(grid: Locator): Promise<{ readonly top: number; readonly active: string }> {
   return grid.evaluate(element => {
     const row = document.getElementById(element.getAttribute('aria-activedescendant') ?? '')
@@ -86,7 +86,7 @@ test('lists keep their state', async ({ page, open }) => {
   await test.step('j starts at the first row, and returning to a kind restores its list', async () => {
     await page.keyboard.press('ControlOrMeta+2')
     await expect(page.getByRole('heading', { name: 'west', level: 1, exact: true })).toBeVisible()
-    // All of them: rows that come later stand before the first.
+    // Wait for all rows, because later ones can be sorted above the first.
     await expect(pods(page)).toHaveAttribute('aria-rowcount', '301')
     await page.keyboard.press('j')
     await expect(pods(page)).toBeFocused()
@@ -197,7 +197,7 @@ test('opening, reordering and closing contexts', async ({ page, open }) => {
     await expect(page).toHaveURL(/diagnostics/)
     await expect(view).toBeFocused()
     await go(page, 'All contexts')
-    // What is not open has its one button under the finger.
+    // A closed context focuses its Open button.
     await openByName(page, 'north')
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
     const address = new URL(page.url()).hash

@@ -3,7 +3,7 @@ import { type App, startApp } from '../app.ts'
 import { watchFaults } from '../faults.ts'
 import { goTo, openPods, openTabs, runCommand } from '../navigation.ts'
 
-// The usual fixture treats every pop-up as a fault.
+// The default fixture treats every pop-up as an error.
 const test = base.extend<{ app: App }>({
   app: async ({ page }, use) => {
     const faults = await watchFaults(page)

@@ -16,7 +16,7 @@ async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text)
 }
 
-/** Another window of the same engine, which writes to the object as well. */
+/** Opens a second window on the same backend to make concurrent changes. */
 async function secondWriter(
   page: Page,
 ): Promise<{ other: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
@@ -61,7 +61,7 @@ async function secondWriter(
 const config = (data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shared\n  namespace: shop\ndata:\n${data}`
 
-/** Opens the object of both writers for editing, and puts a value and a note of mine into the draft. */
+/** Opens the shared ConfigMap for editing, changes a value and adds a comment. */
 async function editShared(page: Page): Promise<void> {
   await page.evaluate(to => {
     location.hash = to
@@ -129,7 +129,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
     await manifest(page).focus()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# a note of mine\n')
-    // An Escape ends completion first, which is looked for as one types.
+    // Wait for completion to settle, or it would consume the first Escape.
     await expect(kept(page)).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(manifest(page)).not.toBeFocused()

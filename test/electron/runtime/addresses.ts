@@ -1,24 +1,23 @@
 /**
- * Chromium has no `app://` of its own to offer: inside the browser its pages stand under an
- * origin whose name cannot be resolved, and every request to it is answered by the handler that
- * main registered. URLs are translated both ways, so that main sees its own scheme only.
+ * Chromium does not support `app://`, so the mock serves pages from an unresolvable HTTPS origin and routes
+ * requests to the main process's protocol handler. URLs are translated in both directions.
  */
 const suffix = '.stand-in.invalid'
 const privileged = new Set<string>()
 
-/** Schemes that main registered as standard ones. */
+/** Registers a custom scheme for translation. */
 export function addScheme(scheme: string): void {
   privileged.add(scheme)
 }
 
-/** `app://gatehouse/x` as the browser knows it. */
+/** Converts a URL such as `app://gatehouse/x` to the HTTPS URL that the browser loads. */
 export function toBrowser(url: string): string {
   const match = /^([a-z]+):\/\/([^/?#]*)(.*)$/.exec(url)
   if (match === null || !privileged.has(match[1] ?? '')) return url
   return `https://${match[2]}.${match[1]}${suffix}${match[3]}`
 }
 
-/** The URL that main sees. */
+/** The inverse of `toBrowserUrl`. */
 export function toMain(url: string): string {
   const match = /^https:\/\/([^/?#]*)\.([a-z]+)\.stand-in\.invalid(.*)$/.exec(url)
   return match === null ? url : `${match[2]}://${match[1]}${match[3] || '/'}`

@@ -50,12 +50,12 @@ class App extends KnownEvents {
       process.argv.splice(1, 1)
       Reflect.set(process, 'resourcesPath', process.env.STAND_IN_RESOURCES)
     }
-    // The program's own module runs first, as it does in Electron.
+    // The app's entry module runs first, as in Electron.
     setTimeout(() => void this.#start(), 0)
     // Electron quits on these signals, unless the app replaces its handler.
     for (const signal of ['SIGINT', 'SIGTERM'] as const)
       process.on(signal, () => process.listenerCount(signal) > 1 || this.quit())
-    // A test that failed leaves without a word: nothing of it may stay.
+    // A failed test disconnects without quitting the app, so exit to avoid leaking processes.
     process.on('disconnect', () => this.exit(1))
   }
 
@@ -106,7 +106,7 @@ class App extends KnownEvents {
   }
 
   setAppUserModelId(_id: string): void {
-    // Means something on Windows only.
+    // No-op: this applies only to Windows.
   }
 
   setAboutPanelOptions(options: object): void {
@@ -183,7 +183,7 @@ class App extends KnownEvents {
       await new Promise(resolve => setImmediate(resolve))
     }
     if (process.connected) process.send?.({ type: 'quit', left: leftOpen(), faults: this.#faults })
-    // The message must leave before the process does.
+    // Give the message time to be sent before exiting.
     setTimeout(() => process.exit(code), 20)
   }
 
@@ -206,7 +206,7 @@ function runWindowRole(role: string): void {
   else throw new Error(`The mock does not execute the role ${role}.`)
 }
 
-/** What would keep a program running that ended by itself: sockets, servers, workers, timers, processes. */
+/** Lists resources that keep the process alive, such as sockets, workers and timers. */
 function leftOpen(): readonly string[] {
   const harmless = new Set(['PipeWrap', 'TTYWrap', 'Pipe', 'FSReqCallback', 'SignalWrap', 'Immediate'])
   return process.getActiveResourcesInfo().filter(name => !harmless.has(name))

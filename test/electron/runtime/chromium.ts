@@ -11,9 +11,9 @@ interface Waiting {
   reject(error: Error): void
 }
 
-/** A running headless Chromium and the one connection through which it is driven. */
+/** A headless Chromium process and its DevTools connection. */
 export class Chromium {
-  /** Address at which a test may connect as well. */
+  /** The DevTools WebSocket URL, which tests can also connect to. */
   readonly endpoint: string
   readonly #child: ChildProcess
   readonly #socket: WebSocket
@@ -32,11 +32,11 @@ export class Chromium {
     })
   }
 
-  /** @param profile folder of Chromium's own files */
+  /** @param profile the user data directory */
   static async launch(profile: string): Promise<Chromium> {
     const { NODE_CHANNEL_FD: _channel, ...env } = process.env
     const child = spawn(
-      // standIn.ts sets GATEHOUSE_CHROMIUM. Importing Playwright to ask it would slow down every start.
+      // mock.ts sets GATEHOUSE_CHROMIUM, because importing Playwright would slow down startup.
       launchOptions.executablePath ?? 'chromium',
       [
         ...launchOptions.args,
@@ -75,7 +75,7 @@ export class Chromium {
     return this.#child.pid ?? 0
   }
 
-  /** Sends a command of the DevTools protocol; `session` is that of a page, '' the browser's. */
+  /** Sends a DevTools command. An empty `session` targets the browser instead of a page. */
   send<Result = unknown>(method: string, params: Params = {}, session = ''): Promise<Result> {
     const id = this.#nextId++
     const message = { id, method, params, ...(session === '' ? {} : { sessionId: session }) }
@@ -85,7 +85,7 @@ export class Chromium {
     })
   }
 
-  /** Hears the events of one session; '' hears those of the browser. */
+  /** Sets the event listener for a session. An empty `session` means the browser. */
   listen(session: string, listener: (event: DevToolsEvent) => void): void {
     this.#listeners.set(session, listener)
   }
@@ -95,7 +95,7 @@ export class Chromium {
       if (this.#child.exitCode !== null || this.#child.signalCode !== null) resolve()
       else this.#child.once('exit', () => resolve())
     })
-    // The answer may be cut off by what was asked for.
+    // The browser may close before it responds.
     this.send('Browser.close').catch(() => undefined)
     const force = setTimeout(() => this.#child.kill('SIGKILL'), 3000)
     await ended

@@ -9,10 +9,10 @@ import { answerRequest, defaultSession } from './network.ts'
 import { eventWith, KnownEvents, strict } from './strict.ts'
 import { pageWorldSource, preloadWorld, preloadWorldSource, sendBinding } from './worlds.ts'
 
-/** Messages of preload scripts, by channel. */
+/** Emits messages from preload scripts, by channel. */
 export const ipcMain = strict('ipcMain', new EventEmitter())
 
-/** The main frame, as main sees it. */
+/** Mock of Electron's WebFrameMain. */
 export class Frame {
   url = 'about:blank'
   readonly parent = null
@@ -46,35 +46,34 @@ export class WebContents extends KnownEvents {
   readonly mainFrame: Frame = strict('WebFrameMain', new Frame())
   readonly #page = Promise.withResolvers<Page>()
   #frameId = ''
-  /** Execution context of the isolated world in the present document; 0 while there is none. */
+  /** The execution context of the current document's isolated world, or 0 if there is none. */
   #world = 0
-  /** Main itself asked for the next navigation. */
+  /** Whether the main process initiated the next navigation. */
   #isAskedByMain = false
   #isDestroyed = false
   #openHandler: OpenHandler | null = null
-  /** URLs that the page tried to open in windows. */
+  /** URLs of denied `window.open` calls. */
   readonly refusedWindows: string[] = []
-  /** Told the title of the page. */
   titled: (title: string) => void = () => undefined
   /** Called when the user clicks or types in the page. */
   used: () => void = () => undefined
   /** Recorded, but not applied to the page. */
   zoomLevel = 0
-  /** Errors of the page since it was made: uncaught ones, policy reports, and those on its console. */
+  /** Uncaught errors, CSP violations and console errors from the page. */
   faults: string[] = []
 
   constructor() {
     super('webContents', events)
   }
 
-  /** Electron has the page at once; here it comes a moment later, and commands wait for it. */
+  /** Unlike in Electron, the page is attached asynchronously, so commands wait for it. */
   attach(chromium: Chromium, session: string, frameId: string): void {
     this.#frameId = frameId
     chromium.listen(session, event => this.#heard(event))
     this.#page.resolve({ chromium, session })
   }
 
-  /** Prepares the page before its first document. */
+  /** Must be called before the first document loads. */
   async prepare(preload: string): Promise<void> {
     const token = randomBytes(12).toString('hex')
     const script = (source: string, worldName?: string) =>
@@ -97,7 +96,7 @@ export class WebContents extends KnownEvents {
     ])
   }
 
-  /** A command of the DevTools protocol to this page. */
+  /** Sends a DevTools command to this page. */
   async command(method: string, params: Readonly<Record<string, unknown>> = {}): Promise<unknown> {
     const { chromium, session } = await this.#page.promise
     return chromium.send(method, params, session)
@@ -126,7 +125,7 @@ export class WebContents extends KnownEvents {
     })
   }
 
-  /** Runs text in the page, as Electron does; results are values. */
+  /** Evaluates an expression in the page and returns the result by value. */
   async executeJavaScript(expression: string): Promise<unknown> {
     const { result } = (await this.command('Runtime.evaluate', { expression, returnByValue: true })) as {
       readonly result: { readonly value?: unknown }
@@ -151,7 +150,7 @@ export class WebContents extends KnownEvents {
     this.mainFrame.destroy()
   }
 
-  /** Sends what may find the page gone: a crash and the end of the window cut such commands off. */
+  /** Sends a command and ignores errors caused by a crashed or closed page. */
   #quietly(method: string, params: Readonly<Record<string, unknown>> = {}): void {
     this.command(method, params).catch(error => {
       if (!this.#isDestroyed && !/gone|crash|closed|context|detached|Session/i.test(String(error)))
@@ -224,7 +223,7 @@ export class WebContents extends KnownEvents {
     ipcMain.emit(channel, { sender: this.proxy(), senderFrame: this.mainFrame }, ...args)
   }
 
-  /** This object as main knows it. */
+  /** Returns the strict proxy that is exposed to the app. */
   proxy(): WebContents {
     this.#proxy ??= strict<WebContents>('webContents', this)
     return this.#proxy
@@ -272,7 +271,7 @@ export class WebContents extends KnownEvents {
     })
   }
 
-  /** In Electron's order: a navigation has started by the time that main is asked for it. */
+  /** As in Electron, `did-start-navigation` fires before the cancelable events. */
   #mayNavigate(url: string, isMainFrame: boolean): boolean {
     this.emit('did-start-navigation', eventWith({ url, isMainFrame, isSameDocument: false }))
     if (isMainFrame && this.#isAskedByMain) {
@@ -285,7 +284,7 @@ export class WebContents extends KnownEvents {
     return !details.defaultPrevented
   }
 
-  /** The page began a download: main may refuse it, and must. */
+  /** Emits `will-download`, and throws unless the app cancels it. */
   downloadBegan(url: string): void {
     const event = eventWith({})
     defaultSession.emit(

@@ -1,4 +1,4 @@
-/** What a test sends to be run in main, as Playwright does with the real Electron. */
+/** A function to run in the main process, like Playwright's `electronApp.evaluate`. */
 interface Question {
   readonly type: 'evaluate'
   readonly id: number
@@ -6,19 +6,19 @@ interface Question {
   readonly argument: unknown
 }
 
-/** Runs functions that a test sends, with the module `electron` as their first argument. */
+/** Runs functions sent by the test, passing the `electron` module as the first argument. */
 export function answerTests(electron: object): void {
   process.on('message', (message: Question) => {
     if (message.type !== 'evaluate') return
     void answer(message, electron)
   })
-  // The channel to the test must not keep the program alive.
+  // The IPC channel must not keep the process alive.
   process.channel?.unref()
 }
 
 async function answer({ id, code, argument }: Question, electron: object): Promise<void> {
   try {
-    // biome-ignore lint/security/noGlobalEval: the code is a function of the test that started us
+    // biome-ignore lint/security/noGlobalEval: the code comes from the parent test process
     const run = globalThis.eval(`(${code})`) as (electron: object, argument: unknown) => unknown
     if (process.connected) process.send?.({ type: 'answer', id, value: await run(electron, argument) })
   } catch (error) {

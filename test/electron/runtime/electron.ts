@@ -1,6 +1,6 @@
 /**
- * The module `electron` of the stand-in: the part of Electron's API that our bundles use, on a
- * real headless Chromium. What it lacks throws. README.md says what is like the real one.
+ * Mock of the `electron` module. It implements the APIs that the app uses on top of headless Chromium, and
+ * throws on all others. See README.md for a comparison with real Electron.
  */
 import { app } from './app.ts'
 import { ipcMain } from './contents.ts'

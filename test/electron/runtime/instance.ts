@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 
-/** What a second start tells the first. */
+/** Passed from a second instance to the first. */
 export interface OtherStart {
   readonly argv: readonly string[]
   readonly folder: string
@@ -18,8 +18,8 @@ export interface OtherStart {
 }
 
 /**
- * One instance per profile folder: the first writes its process id down, later ones leave what
- * they were started with in a folder that the first watches.
+ * Allows one instance per profile. The first writes its PID to a lock file, and later ones write their
+ * arguments to a directory that the first watches.
  */
 export class SingleInstance {
   readonly #lock: string
@@ -33,7 +33,7 @@ export class SingleInstance {
     this.#heard = heard
   }
 
-  /** True for the first instance; otherwise what this one was started with is handed over. */
+  /** Returns true for the first instance. Otherwise, forwards `launch` to the lock holder. */
   take(start: OtherStart): boolean {
     mkdirSync(this.#inbox, { recursive: true })
     if (this.#isHeld()) {
@@ -57,7 +57,7 @@ export class SingleInstance {
       process.kill(Number(readFileSync(this.#lock, 'utf8')), 0)
       return true
     } catch {
-      // No file, or a process that is gone.
+      // The lock file is missing or its process has exited.
       return false
     }
   }

@@ -17,7 +17,7 @@ interface Template {
   readonly click?: (item: MenuItem) => void
 }
 
-/** Roles of Electron 45 that an item can have. */
+/** Menu item roles in Electron 45. */
 const roles = new Set(
   (
     'undo redo cut copy paste pasteAndMatchStyle delete selectAll reload forceReload toggleDevTools ' +

@@ -18,7 +18,7 @@ let permissionRequest: RequestHandler | null = null
 let permissionCheck: CheckHandler | null = null
 let isReady = false
 
-/** From now on it is too late to register schemes. */
+/** Called when the app is ready. Schemes cannot be registered afterward. */
 export function closeRegistration(): void {
   isReady = true
 }
@@ -78,7 +78,7 @@ export const net = strict('net', {
   },
 })
 
-/** What main's handlers say of a permission; both must agree, since the browser asks only one. */
+/** Calls the app's two permission handlers. They must agree, because the browser uses only one. */
 export async function isGranted(permission: string, origin: string): Promise<boolean> {
   const isChecked = permissionCheck === null || permissionCheck(null, permission, origin, {})
   const request = permissionRequest
@@ -88,7 +88,7 @@ export async function isGranted(permission: string, origin: string): Promise<boo
   return isGiven
 }
 
-/** How a request of the page ends: by main's handler, or refused. There is no network. */
+/** Passes a page request through the app's filter and protocol handlers. There is no network. */
 export async function answerRequest(details: RequestDetails): Promise<Response | 'blocked' | 'no network'> {
   const asked = filter
   if (asked !== null) {

@@ -1,4 +1,4 @@
-/** What Electron would have shown or done natively. Tests read it with `recorded`. */
+/** Native UI calls recorded by the mock. Tests read them with `getNativeRecord`. */
 export interface NativeRecord {
   about: object
   clipboard: string
@@ -6,7 +6,7 @@ export interface NativeRecord {
   readonly popups: string[][]
   /** Message boxes without a parent window, which block the main process on macOS. */
   readonly blockingDialogs: string[]
-  /** Where the latest open dialog started. */
+  /** The initial folder of the most recent open dialog. */
   openDialogFolder: string
 }
 

@@ -1,4 +1,4 @@
-// Preloaded with `node --import`: whatever asks for `electron` gets the stand-in.
+// Preloaded with `node --import` to resolve `electron` to the mock.
 import { registerHooks } from 'node:module'
 import electronPackage from 'electron/package.json' with { type: 'json' }
 import { emulateHeapCap } from './heap.ts'

@@ -1,11 +1,11 @@
 import { EventEmitter } from 'node:events'
 
-/** What every object allows to be asked for, whether or not Electron has it. */
+/** Properties that generic code probes on any object, so reading them must not throw. */
 const harmless = new Set<string | symbol>(['then', 'toJSON', 'constructor', 'asymmetricMatch', 'nodeType'])
 
 /**
- * The object itself, except that what it lacks throws: a test must not pass on a silent
- * `undefined`. Methods are bound to the object, since its private fields are out of reach else.
+ * Returns a proxy that throws on missing properties, so that tests cannot pass on a silent `undefined`.
+ * Methods are bound to the target so that they can access its private fields.
  */
 export function strict<T extends object>(name: string, target: T): T {
   return new Proxy(target, {
@@ -19,7 +19,6 @@ export function strict<T extends object>(name: string, target: T): T {
   })
 }
 
-/** An event of Electron: its details, and a default that may be prevented. */
 export interface StandInEvent {
   defaultPrevented: boolean
   preventDefault(): void
@@ -36,7 +35,7 @@ export function eventWith<D extends object>(details: D): D & StandInEvent {
   return event
 }
 
-/** An emitter that knows its events by name; listening for another throws. */
+/** An event emitter that throws when a listener is added for an unknown event. */
 export class KnownEvents extends EventEmitter {
   readonly #owner: string
   readonly #known: ReadonlySet<string>

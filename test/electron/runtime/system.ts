@@ -12,7 +12,7 @@ interface Display {
   readonly workArea: Rectangle
 }
 
-/** Displays of the machine, the primary one first; a test may plug and unplug them by the environment. */
+/** Returns the displays configured in the environment, starting with the primary one. */
 function displays(): readonly Display[] {
   const areas: readonly Rectangle[] = JSON.parse(
     process.env.STAND_IN_DISPLAYS ?? '[{"x":0,"y":0,"width":1920,"height":1080}]',
@@ -81,7 +81,7 @@ export const clipboard = strict('clipboard', {
   },
 })
 
-/** A test puts its own functions here, as it does with the real Electron. */
+/** Tests replace these methods with stubs, as they do on real Electron. */
 export const dialog = strict('dialog', {
   get showMessageBox(): ShowDialog {
     return (...args) => {

@@ -34,7 +34,7 @@ const events = [
   'unresponsive',
 ]
 
-/** Electron's names of permissions and those of the DevTools protocol. */
+/** Maps Electron permission names to DevTools permission descriptors. */
 const permissions: readonly (readonly [string, Readonly<Record<string, unknown>>])[] = [
   ['clipboard-read', { name: 'clipboard-read' }],
   ['clipboard-sanitized-write', { name: 'clipboard-write', allowWithoutSanitization: false }],
@@ -49,7 +49,6 @@ const permissions: readonly (readonly [string, Readonly<Record<string, unknown>>
 
 const required = { sandbox: true, contextIsolation: true, nodeIntegration: false, webviewTag: false }
 
-/** What the windows need from the app around them. */
 export interface Surroundings {
   readonly chromium: Chromium
   created(contents: WebContents): void
@@ -69,7 +68,7 @@ export function allWindows(): readonly BrowserWindow[] {
   return [...windows]
 }
 
-/** A window is a page of the headless browser with bounds of its own. */
+/** Mock of BrowserWindow, backed by a headless Chromium page. */
 export class BrowserWindow extends KnownEvents {
   readonly id = nextId++
   readonly #options: WindowOptions
@@ -114,7 +113,7 @@ export class BrowserWindow extends KnownEvents {
         throw error
       })
     })
-    // biome-ignore lint/correctness/noConstructorReturn: main sees the object with loud edges
+    // biome-ignore lint/correctness/noConstructorReturn: the app must get the strict proxy
     return strict<BrowserWindow>('BrowserWindow', this)
   }
   readonly #opening: Promise<void>
@@ -277,7 +276,7 @@ export class BrowserWindow extends KnownEvents {
     return this.#title
   }
 
-  /** Electron takes the title of the page unless main prevents it. */
+  /** As in Electron, the window adopts the page title unless a listener prevents it. */
   pageTitled(title: string): void {
     const event = eventWith({})
     this.#contents.emit('page-title-updated', event, title)

@@ -1,20 +1,20 @@
 /**
- * What runs inside the page before anything else: a bridge between the page's world and the
- * isolated world of the preload script, and there the part of Electron that a sandboxed preload
- * script may ask for. These functions are sent as text, so they use nothing from outside.
+ * Scripts injected before the page loads: a bridge between the main world and the preload script's isolated
+ * world, and the Electron APIs available to a sandboxed preload script. The functions are serialized as
+ * source text, so they must not reference the outer scope.
  */
 
 /** Name of the isolated world. */
 export const preloadWorld = 'gatehouse-preload'
-/** The binding by which the isolated world speaks to main. */
+/** The DevTools binding that the isolated world uses to message the main process. */
 export const sendBinding = 'standInSend'
 
-/** Source for the page's world. */
+/** Builds the script for the page's main world. */
 export function pageWorldSource(token: string): string {
   return `(${pageWorld})(${JSON.stringify(token)}, ${worldBridge})`
 }
 
-/** Source for the isolated world, with the preload script in it. */
+/** Builds the script for the isolated world, including the preload script. */
 export function preloadWorldSource(token: string, preload: string): string {
   return `(${isolatedWorld})(${JSON.stringify(token)}, ${worldBridge}, ${JSON.stringify(sendBinding)}, function (exports, require, module) {\n${preload}\n});(${forwardInput})(${JSON.stringify(sendBinding)})`
 }
@@ -32,8 +32,8 @@ interface Bridge {
 }
 
 /**
- * Functions of one world as functions of the other: arguments and results are structured clones,
- * functions among them are proxies. The worlds share the window's events and nothing else.
+ * Lets each world call the other's functions through window events. Values are passed as structured clones,
+ * and functions as proxies.
  */
 function worldBridge(token: string, own: string, other: string): Bridge {
   const dispatch = window.dispatchEvent.bind(window)

@@ -1,4 +1,4 @@
-/** Collects what each view and command says about objects, and finds the statements that differ. */
+/** Collects the facts that each view and command reports, and finds contradictions. */
 
 import type { ClusterProblem, ResourceMap } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
@@ -19,7 +19,7 @@ import { mapOptions, viewOf } from '../running.ts'
 import { idOf, type Named } from './expectations.ts'
 import type { Session } from './session.ts'
 
-/** A question such as `health of Pod shop/web`, and the answer. */
+/** A topic such as `health of Pod shop/web`, and its reported value. */
 export type Statement = readonly [question: string, answer: unknown]
 export type Sources = Readonly<Record<string, () => Promise<readonly Statement[]>>>
 
@@ -36,7 +36,7 @@ const cause = (object: Named, title = 'none'): Statement => [
 ]
 
 function health(object: KubeObject | Named, state: string | null | undefined): readonly Statement[] {
-  // A view that shows no state makes no statement.
+  // A view that shows no health state is not compared.
   if (!state || state === 'none') return []
   const id = idOf(object)
   const stated: Statement = [`health of ${id}`, state]
@@ -151,7 +151,7 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       ]
     },
     policies: async () => {
-      // The catalog does not say when the findings that it uses have loaded.
+      // The catalog does not signal when its findings have loaded.
       using findings = open('admission.findings', { context })
       await findings.loaded()
       using catalog = open('admission.catalog', { context })
@@ -215,7 +215,7 @@ export function commands(run: (args: string[]) => Promise<string>, subjects: rea
   }
 }
 
-/** Reads the sources one after another. Throws if two of them answer a question differently. */
+/** Reads the sources in order. Throws if two report different values for the same topic. */
 export async function assertAgreement(
   sources: readonly (readonly [string, Sources[string]])[],
 ): Promise<void> {

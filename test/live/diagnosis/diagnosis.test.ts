@@ -46,7 +46,7 @@ async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void
   await untilBlocked(platform.api, blocked)
   const start = performance.now()
   let seconds = 0
-  // A fault in object state gets no help from metrics until it has missed its goal.
+  // State faults must be detected without metrics, so send no traffic until the goal has passed.
   let trafficAt = start + (source === 'state' ? goalSeconds.state * 1000 : 0)
   await retry(
     async () => {
@@ -92,7 +92,7 @@ async function untilAgreed(run: Run): Promise<void> {
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
   const order = [open, ...shuffled(sources, random), open]
-  // A new process cannot date the failures in its first metrics reading, so it needs current calls.
+  // A new process cannot tell when failures in its first metrics sample happened, so keep calling.
   const traffic = setInterval(() => {
     for (const request of ['ingress', 'namespace', 'meshPod', 'database'] as const)
       send(platform.api, request).catch(() => undefined)

@@ -1,10 +1,10 @@
-/** What the problem list must say, once the oracle has confirmed which requests fail. */
+/** Expectations for the problem list, checked after the oracle confirms which requests fail. */
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Fault } from '../../support/platform/faults.ts'
 import { deployment } from '../../support/platform/objects.ts'
 
-/** Fails during all runs, so that there is always an older workload failure to outrank. */
+/** A workload that fails in every run, so that blocking problems always have something to outrank. */
 export const bystander: KubeObject = deployment('default/bystander', {
   image: 'registry.invalid/bystander:1',
 })

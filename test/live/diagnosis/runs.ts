@@ -7,7 +7,7 @@ export function shuffled<Item>(items: readonly Item[], random: () => number): It
     .map(({ item }) => item)
 }
 
-/** Alternates single faults and pairs. Each fault is drawn once before any is repeated as the first of a run. */
+/** Alternates single faults and pairs. Every fault is used once before any starts a second run. */
 export function drawRuns(count: number, random: () => number): readonly (readonly Fault[])[] {
   const deck: Fault[] = []
   const draw = (used: readonly string[]): Fault[] => {

@@ -27,7 +27,7 @@ export interface Session extends AsyncDisposable {
 const loading =
   /"(complete":false|isLoading":true|loading":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
 
-/** Takes a value only when notified, as the window does, so that a missed notification fails the test. */
+/** Reads a value only when notified, like the renderer, so that a missed notification fails the test. */
 function follow<Value>(name: string, open: (notify: () => void) => OpenState<never, Value>): Stream<Value> {
   let value: Value | undefined
   let isPending = false
@@ -71,7 +71,7 @@ export async function openSession({ dir, kubeconfig }: Cluster): Promise<Session
   }
 }
 
-/** Returns a function that brings periodic requests, such as the one for `/metrics`, forward by a minute. */
+/** Returns a function that advances polling timers, such as the one for `/metrics`, by a minute. */
 export function controlPolling(): () => void {
   const { after } = RequestBudget.prototype
   const waiting = new Set<() => void>()

@@ -41,14 +41,14 @@ const textOf = (path: string): string => decodeText(readFileSync(path)).text
 const itemsOf = (value: unknown): unknown[] =>
   value === null ? [] : [...listItems(value)].map(item => item.value)
 
-/** As diff, apply and the editor read it. */
+/** The reader used by diff, apply and the editor. */
 export const readAsManifest: Reader = path => {
   const { documents, problems } = parseManifest(textOf(path))
   const error = problems.find(({ severity }) => severity === 'error')?.message
   return { objects: documents.flatMap(({ value }) => itemsOf(value)), error }
 }
 
-/** As trace and audit read it. */
+/** The reader used by trace and audit. */
 export const readAsTrace: Reader = path => {
   const read = readObjects(textOf(path))
   return read.ok

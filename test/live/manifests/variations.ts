@@ -36,7 +36,7 @@ const tagged = [
 const several = <T>(draw: Draw, max: number, make: (index: number) => T): T[] =>
   Array.from({ length: 1 + draw.below(max) }, (_, index) => make(index))
 
-/** A string that a careless YAML printer would change. */
+/** Generates a string that a naive YAML printer would corrupt. */
 export function awkwardString(draw: Draw): string {
   if (draw.isOneIn(3)) return draw.of(ambiguous)
   return several(draw, 5, () =>
@@ -44,7 +44,7 @@ export function awkwardString(draw: Draw): string {
   ).join('')
 }
 
-/** Stands for a value that `StyledWriter` invents. kubectl decides what it means. */
+/** A placeholder that `StyledWriter` replaces with a random scalar. */
 const anyScalar = Symbol('any scalar')
 
 function randomShape(draw: Draw, depth: number): unknown {
@@ -64,7 +64,7 @@ export function variationOf(draw: Draw, fixture: Readonly<Record<string, unknown
   return draw.isOneIn(6) ? text.replaceAll('\n', '\r\n') : text
 }
 
-/** Inserts or deletes a few characters, as a slip in an editor would. */
+/** Inserts or deletes a few characters to simulate typos. */
 export function withTypos(draw: Draw, text: string): string {
   const characters = [...text]
   several(draw, 2, () => {

@@ -1,8 +1,8 @@
-/** What a stream or command says, in a form that can be compared. */
+/** The output of a stream or command, normalized for comparison. */
 export interface Answer {
-  /** Verdicts by subject. `true` says only that the subject is listed. */
+  /** Verdicts by subject. `true` means only that the subject is listed. */
   readonly facts: Readonly<Record<string, unknown>>
-  /** The reasons why the answer is incomplete. */
+  /** The reasons why the result is incomplete. */
   readonly gaps: readonly unknown[]
 }
 

@@ -1,4 +1,4 @@
-/** A run of every CLI command, or the reason why it needs none. */
+/** Every CLI command has either a probe or a reason for its exemption. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
 import { type Answer, factsOf } from './answers.ts'
@@ -17,7 +17,7 @@ interface CommandProbe {
   read(result: CliResult): Answer
 }
 
-/** Gaps must be in the JSON. Only a command that prints none can rely on its exit code. */
+/** Gaps must be reported in the JSON. The exit code counts only if the command prints nothing. */
 function json(command: string, gapField: string, facts: (output: unknown) => Answer['facts']): CommandProbe {
   return {
     command: `${command} -o json`,

@@ -1,4 +1,4 @@
-/** A question for every stream of the protocol, or the reason why it needs none. */
+/** Every IPC stream has either a probe or a reason for its exemption. */
 import { settledValue } from '#main/cli/settled.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'

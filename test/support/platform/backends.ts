@@ -1,6 +1,6 @@
 /**
- * The Pod network of the platform fixture. The API server resolves a Service to a ready Pod by itself, then
- * connects through this egress proxy, which responds in the Pod's place. No connection leaves the process.
+ * Simulates the Pod network. The API server resolves a Service to a ready Pod, then connects through this
+ * egress proxy, which responds on behalf of the Pod. No connection leaves the process.
  */
 import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
@@ -26,7 +26,7 @@ export interface Backends {
   readonly tls: KeyPair
   /** A valid certificate that did not sign the serving certificate. */
   readonly otherCa: string
-  /** Closes every connection. */
+  /** A URL whose server closes every connection. */
   readonly deadUrl: string
   /** By host name. */
   readonly malfunctions: Map<string, Malfunction>

@@ -42,7 +42,7 @@ export interface Fault {
   readonly blocks?: RequestName | undefined
   /** The request is denied as configured, which is not a malfunction. */
   readonly isIntended?: boolean
-  /** No object shows the fault. */
+  /** The fault is visible only in metrics, not in any object. */
   readonly needsMetrics?: boolean
   /** An object whose failure the same problem must explain. */
   readonly victim?: KubeObject
@@ -97,7 +97,7 @@ const untilFails =
     await retry(() => assert.rejects(send(api, request)))
   }
 
-/** Deletes the first object while a dead webhook blocks a request that the deletion needs. */
+/** Deletes `deleted` while an unreachable webhook blocks a request that the deletion needs. */
 const blockDeletion =
   (blocker: KubeObject, request: RequestName, deleted: KubeObject, ...content: KubeObject[]): Step =>
   async ({ api }) => {

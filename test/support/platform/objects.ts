@@ -1,4 +1,4 @@
-/** The project's own objects in the platform fixture. */
+/** Objects of the platform fixture that do not come from upstream manifests. */
 import type { KubeObject } from '#shared/kube/index.ts'
 import { definitions } from '../realistic/definitions.ts'
 
@@ -174,7 +174,7 @@ export const replicaLimit: NativePolicy = nativePolicy(
   { validations: [{ expression: 'object.spec.replicas <= int(params.data.value)' }] },
   { validationActions: ['Deny'] },
 )
-/** The API server stops watching ConfigMaps for good once no validating policy uses them as parameters. */
+/** The API server permanently stops watching ConfigMaps once no validating policy uses them as parameters. */
 const portLimit = nativePolicy(
   'ValidatingAdmissionPolicy',
   'port-limit',
@@ -232,7 +232,7 @@ const constraint = [
 const namespaces = (names: string): readonly KubeObject[] =>
   names.split(' ').map(name => object('v1', 'Namespace', name))
 
-/** Installed at both sizes. */
+/** Installed in both the small and the full fixture. */
 export const commonObjects: readonly KubeObject[] = [
   ...namespaces('boutique data mesh mesh-system policies tenant shop batch limited'),
   ...[injector, operator, replicaLimit, portLimit, costCenter].flatMap(Object.values),

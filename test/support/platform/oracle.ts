@@ -1,4 +1,4 @@
-/** Asks the real API server which requests fail. */
+/** Probes the real API server to find out which requests fail. */
 import assert from 'node:assert/strict'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { type Api, collectionOf, retry } from './api.ts'

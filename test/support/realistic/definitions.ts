@@ -1,4 +1,4 @@
-/** Small CRDs with the names and status fields of well-known projects, and one of an imaginary operator. */
+/** Minimal CRDs modeled on well-known projects, plus one for a fictional database operator. */
 import { realistic } from './names.ts'
 
 const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }

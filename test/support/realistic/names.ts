@@ -24,7 +24,7 @@ const tenantAt = (index: number): string => tenants[index % tenants.length] ?? '
 
 /** Names and values of the objects in the realistic fixture. */
 export const realistic = {
-  /** The only namespace in which the user `team` has rights. It is also that user's default namespace. */
+  /** The default namespace of the user `team`, and the only one in which it has permissions. */
   teamNamespace: 'shop',
   /** 200 namespaces, in addition to the four built-in ones. */
   namespaces: [

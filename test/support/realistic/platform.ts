@@ -1,4 +1,4 @@
-/** Namespaces, policies, storage and access of the realistic fixture. */
+/** Namespaces, policies, storage and RBAC objects for the realistic fixture. */
 import { realistic } from './names.ts'
 
 const tenantLabel = 'example.com/tenant'
