@@ -90,7 +90,7 @@ class Running {
     const ended = Promise.withResolvers<Ending>()
     this.ready = ready.promise
     this.ended = ended.promise
-    let ending: Ending = { left: ['no report of the end'], faults: [] }
+    let ending: Ending = { left: ['no exit report received'], faults: [] }
     child.on('message', (message: FromChild) => {
       if (message.type === 'ready') ready.resolve(message)
       else if (message.type === 'quit') ending = message

@@ -57,7 +57,7 @@ function ask({ engine, context }: WritingEngine, part: Partial<AccessQuery>) {
 
 const including = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
 
-it('confirms subjects with access reviews, and follows new bindings', async () => {
+it('confirms subjects with access reviews and picks up new bindings', async () => {
   const view = ask(admin, {})
   const confirmed = (name: string) =>
     including({ name, review: expect.objectContaining({ state: 'allowed' }) })
@@ -88,7 +88,7 @@ it('lists a subject that can read only its own Namespace', async () => {
   expect(await codeOf('namespaces --field-selector=metadata.name=default')).toBe(1)
 })
 
-it('answers a user who cannot read cluster roles or create reviews', async () => {
+it('works for a user who cannot read ClusterRoles or create reviews', async () => {
   const views = [
     ask(team, { type: 'permissions' }),
     ask(team, {}),

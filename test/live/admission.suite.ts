@@ -39,7 +39,7 @@ async function within(id: string, change: () => Promise<void>, seen: Promise<unk
   reportBudget(`admission.${id}`, milliseconds, 'ms', 1000)
 }
 
-it('a policy with two bindings and its parameter appears within a second, joined', async () => {
+it('shows a policy with its two bindings and parameter within a second', async () => {
   const stream = product.client.open('admission.policies', { context })
   await stream.until(value => value !== null)
   await within(
@@ -57,7 +57,7 @@ it('a policy with two bindings and its parameter appears within a second, joined
   stream.close()
 })
 
-it('type-check warnings stand at their expression, and only while they are of the current generation', async () => {
+it('shows type-check warnings at their expression, only for the current generation', async () => {
   // Check every update: a stale warning must never be attached to the new expression.
   const wrong: unknown[] = []
   const typoOf = (inventory: PolicyInventory) =>
@@ -103,7 +103,7 @@ it('a mutating policy appears with its binding', async () => {
   stream.close()
 })
 
-it('a webhook with an expired CA names its expiry, and a Service of the same name elsewhere is not linked', async () => {
+it("reports a webhook's expired CA and ignores a same-named Service in another namespace", async () => {
   const bundle = expiredAuthority('old-ca')
   const stream = product.client.open('admission.webhooks', { context })
   await stream.until(value => value !== null)

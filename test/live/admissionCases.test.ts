@@ -65,7 +65,7 @@ const agrees = ({ id }: AdmissionCase): boolean => !found.server.has(id) && !fou
 const isDecoderError =
   /mutating-\w+\/(text-patch|truncated-patch|list-document|(other|unknown|no)-(kind|version))-/
 
-describe('the cases of admission', () => {
+describe('admission cases', () => {
   it.each([...core, ...own])('$id on the server: $text', ({ id }) => {
     expect(found.server.get(id) ?? []).toEqual([])
   })
@@ -99,7 +99,7 @@ describe('the cases of admission', () => {
     expect(wrong).toEqual([])
   })
 
-  it('agree on both sides, all of them', () => {
+  it('all cases pass on both the server and the library', () => {
     for (const each of [...core, ...own]) {
       const [server, library] = [found.server.get(each.id), found.library.get(each.id)]
       const word = (texts: readonly string[] | undefined) => (texts === undefined ? 'as expected' : 'DIFFERS')

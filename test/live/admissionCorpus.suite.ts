@@ -83,8 +83,8 @@ const partly: ReadonlySet<string> = new Set([
   'kubernetes-api-testdata/v1-prioritylevelconfiguration.yaml#0',
 ])
 
-describe.skipIf(!isThere)('manifests of public projects', () => {
-  it('are taken or refused as the server takes or refuses them, for the same reason', () => {
+describe.skipIf(!isThere)('manifests from public projects', () => {
+  it('are accepted or rejected for the same reason as on the API server', () => {
     const found = recording.requests.flatMap(request => {
       const compare = partly.has(request.id) ? partialDisagreement : disagreement
       const texts = compare(recording.base, request)
@@ -92,13 +92,15 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     })
     const count = recording.requests.length
     const refused = recording.requests.filter(({ seen }) => seen.code >= 400).length
-    console.log(`${refused} of ${count} are refused by the server; of ${partly.size} it has more to say`)
+    console.log(
+      `${refused} of ${count} are refused by the server; of ${partly.size} are only partially validated`,
+    )
     figure('admission.corpus.agree', `${count - found.length}/${count}`, 'objects', 'all')
     expect(found).toEqual([])
     expect(count).toBeGreaterThan(isSoak ? 150 : 40)
   })
 
-  it('explain themselves: what they do with requests of their own rules, or why they do nothing', () => {
+  it('each policy and webhook reports its effect on matching requests, or why it has none', () => {
     const configured = corpus.filter(({ object }) => isRegistration(object))
     const { mute, traces, matched } = explained(recording.base, configured, corpus)
     figure('admission.corpus.explained', configured.length, `objects in ${traces} traces`, 'all')
@@ -106,7 +108,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     expect(matched).toBeGreaterThan(configured.length)
   })
 
-  it('what is no YAML is told with its place', () => {
+  it('reports the position of a YAML syntax error', () => {
     const file = join(corpusFolder, 'kubernetes-enhancements/kep3962-sidecar-policy.yaml.invalid')
     expect(readManifest(readFileSync(file, 'utf8'))).toMatchObject({
       type: 'invalid',

@@ -25,7 +25,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.stop())
 
-it('the library says of random requests what the server did with them', () => {
+it("predicts the server's response to random requests", () => {
   const found = recording.requests.flatMap(request => {
     const texts = disagreement(recording.base, request)
     return texts.length === 0 ? [] : [{ request, texts }]

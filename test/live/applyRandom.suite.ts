@@ -155,7 +155,7 @@ function conflictsIn({ message }: AppError): readonly string[] {
   return found.sort()
 }
 
-it('what is applied and what conflicts is as the server says', {
+it('predicts the same object and conflicts as the API server', {
   timeout: 300_000 + count * 1000,
 }, async () => {
   let agreed = 0

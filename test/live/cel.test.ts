@@ -21,7 +21,7 @@ function compared(questions: readonly Question[]): readonly (readonly string[])[
   return questions.map(({ expr, version, isNew }, at) => {
     const compiled = environmentOf(version, isNew).compile(expr)
     const wanted = answers[at]
-    if (wanted === undefined) return ['the oracle did not answer']
+    if (wanted === undefined) return ['the oracle returned no result']
     return differences(
       wanted,
       ownAnswer(compiled, ready => evaluateOn(value, ready)),
@@ -45,8 +45,8 @@ function microseconds(runs: number, run: () => unknown): number {
   return best
 }
 
-describe('the environment alone', () => {
-  it('compiles and evaluates a usual rule', () => {
+describe('CEL performance', () => {
+  it('compiles and evaluates a typical rule', () => {
     const source = "object.spec.template.spec.containers.all(c, c.image.startsWith('x'))"
     const containers = ['a', 'b', 'c'].map(name => ({ name, image: `x/${name}:1` }))
     const pod = { spec: { template: { spec: { containers } } } }
@@ -59,7 +59,7 @@ describe('the environment alone', () => {
   })
 })
 
-describe('the environment beside the server’s own', () => {
+describe('CEL compared with upstream', () => {
   needsOracle('cel')
   const known = knownDifferences()
   const met = new Set<string>()
@@ -78,14 +78,14 @@ describe('the environment beside the server’s own', () => {
     expect(unexpected(cases, others)).toEqual([])
   })
 
-  it('differs where it is known to differ, and nowhere else', () => {
+  it('reproduces every known difference', () => {
     expect([...known.keys()].filter(expr => !met.has(expr))).toEqual([])
     expect(total).toBeGreaterThan(1000)
     figure('cel.core', `${agreeing + met.size}/${total}`, 'expressions', 'all')
     figure('cel.core.known-differences', met.size, 'expressions', '<= 20')
   })
 
-  it('agrees on expressions that nobody thought of', { timeout: patience }, () => {
+  it('agrees on random expressions', { timeout: patience }, () => {
     const seed = Number(process.env.CEL_SEED ?? 20_260_101)
     const count = Number(process.env.CEL_COUNT ?? 500)
     const writer = new ExpressionWriter(seed)

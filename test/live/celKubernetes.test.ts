@@ -18,7 +18,7 @@ const files = readdirSync(caseFolder)
   .filter(name => name.startsWith('k8s-') && name.endsWith('.txt'))
   .map(name => name.slice(0, -'.txt'.length))
 
-describe('Kubernetes beside the server’s own environment', () => {
+describe('Kubernetes CEL libraries compared with upstream', () => {
   needsOracle('cel')
   let [total, agreeing] = [0, 0]
 
@@ -34,7 +34,7 @@ describe('Kubernetes beside the server’s own environment', () => {
     expect(differing).toEqual([])
   })
 
-  it('has expressions enough', () => {
+  it('covers at least 600 expressions', () => {
     figure('cel.kubernetes', `${agreeing}/${total}`, 'expressions', 'all')
     expect(total).toBeGreaterThanOrEqual(600)
   })

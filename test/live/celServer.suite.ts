@@ -53,10 +53,10 @@ async function made(request: Recorded['request']): Promise<Recorded> {
   })
 }
 
-it('values and errors of expressions are those of the server, and it refuses what is refused here', async () => {
+it('produces the same values, runtime errors and compile errors as the API server', async () => {
   const found = [...(await differingValues()), ...(await differingRefusals())]
   figure('cel.server', `${all.length - found.length}/${all.length}`, 'expressions', 'all')
-  console.log(`${accepted.length} have values or errors, ${refused.length} are refused`)
+  console.log(`${accepted.length} have values or errors, ${refused.length} are rejected`)
   expect(found).toEqual([])
   expect(all.length).toBeGreaterThanOrEqual(150)
 })

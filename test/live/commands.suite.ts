@@ -51,7 +51,7 @@ async function askBoth(...args: readonly string[]) {
   return { ours: ours.stdout, theirs: theirs.stdout, span: Date.now() - from }
 }
 
-it('gatehouse get prints what kubectl get prints: header, rows in order, cells', async () => {
+it('prints the same header, rows and cells as kubectl get', async () => {
   const found: string[] = []
   for (const kind of printedKinds) {
     const difference = async () => {
@@ -68,13 +68,13 @@ it('gatehouse get prints what kubectl get prints: header, rows in order, cells',
   expect(sameRows(parsePrinted(ours), parsePrinted(theirs), span)).toEqual([])
 })
 
-it('without ages in it the output is the same to the byte', async () => {
+it('prints byte-identical output when there is no age column', async () => {
   const { ours, theirs } = await askBoth('clusterroles.rbac.authorization.k8s.io')
   expect(ours).toBe(theirs)
 })
 
 it.each(['configmaps', 'deployments.apps', 'lanterns.example.com'])(
-  'names, JSON and YAML of %s are those of kubectl',
+  "matches kubectl's name, JSON and YAML output for %s",
   async kind => {
     const names = await askBoth(kind, '-A', '-o', 'name')
     expect(names.ours).toBe(names.theirs)
@@ -85,7 +85,7 @@ it.each(['configmaps', 'deployments.apps', 'lanterns.example.com'])(
   },
 )
 
-it('one object by name, rows by label, and one namespace of several are those of kubectl', async () => {
+it('selects objects by name, label, field and namespace like kubectl', async () => {
   const one = await askBoth('configmap', 'stays', '-n', 'lists', '-o', 'yaml')
   expect(parse(one.ours)).toEqual(parse(one.theirs))
   for (const args of [
@@ -170,7 +170,7 @@ it.each([
   { args: ['get', 'pods', '-o', 'nonsense'], code: 2, says: /nonsense/ },
   { args: ['get'], code: 2, says: /kind/ },
   { args: ['get', 'pods', '--kubeconfig', '/nowhere/config'], code: 2, says: /config/ },
-])('$args fails with code $code and says why', async ({ args, code, says }) => {
+])('$args exits with code $code and prints an error', async ({ args, code, says }) => {
   const result = await gatehouse(...args)
   expect([result.stdout, result.code]).toEqual(['', code])
   expect(result.stderr).toMatch(says)

@@ -39,7 +39,7 @@ afterAll(async () => {
   if (folder !== undefined) await rm(folder, { recursive: true, force: true })
 })
 
-it('a kind is equal to itself, and what only one context has is told', async () => {
+it('finds no differences within one context, and reports objects that exist in only one', async () => {
   const asked = { after: context, resource: configMaps, namespaces: [], overlooked }
   const itself = product.client.open('compare.kind', { ...asked, before: context })
   const same = await itself.until(({ phase }) => phase !== 'reading')
@@ -66,7 +66,7 @@ it('a kind is equal to itself, and what only one context has is told', async () 
   expect(found.counts.onlyBefore).toBeGreaterThan(0)
 })
 
-it('a Secret of a text is masked as that of a cluster: equal values are equal, and none is told', async () => {
+it('masks Secrets from YAML and from the cluster alike, so equal values compare equal', async () => {
   const view = product.client.open('objects.watch', {
     context,
     ref: { resource: secrets, namespace: 'shop', name: 'one' },
@@ -83,7 +83,7 @@ it('a Secret of a text is masked as that of a cluster: equal values are equal, a
   expect(await masked('bbbb')).not.toEqual(object?.data)
 })
 
-it('a folder of manifests is held against the cluster by its own dry run, and nothing is written', async () => {
+it('compares a folder of manifests with the cluster by dry run, without writing', async () => {
   await mkdir(join(folder, 'deep'))
   await writeFile(join(folder, 'a.yaml'), `${manifest('same', '1')}---\n${manifest('changed', '2')}`)
   await writeFile(
@@ -132,7 +132,7 @@ it('a folder of manifests is held against the cluster by its own dry run, and no
   expect(stdout).not.toContain('absent')
 })
 
-it('a path that is not there says so', async () => {
+it('reports a missing path', async () => {
   const drift = product.client.open('compare.drift', {
     ...{ context, path: join(folder, 'nowhere'), namespace: '', rules },
   })
@@ -141,7 +141,7 @@ it('a path that is not there says so', async () => {
   drift.close()
 })
 
-it('the last of many large objects is compared as the first is', async () => {
+it('detects a difference that follows many large objects', async () => {
   const path = join(folder, 'large.yaml')
   const large = Array.from({ length: 60 }, (_, at) => manifest(`large-${at}`, 'x'.repeat(70_000)))
   await writeFile(path, [...large, manifest('changed', '2')].join('---\n'))
@@ -160,7 +160,7 @@ it.each([
     '{apiVersion: v1, kind: Secret, stringData: {b: [hunter2]}}',
     /stringData.b: expected string/,
   ],
-])('a refused %s of a Secret tells why, and no value', async (form, body, why) => {
+])('explains a rejected %s of a Secret without leaking values', async (form, body, why) => {
   const { error } = await product.client.call('explorer.call', {
     ...{ context, body, accept: '', contentType: `application/${form}`, reveal: false },
     operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',

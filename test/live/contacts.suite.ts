@@ -108,7 +108,7 @@ const wait = (milliseconds: number): Promise<void> =>
 
 const idOf = (name: string): string => product.contexts.find(context => context.name === name)!.id
 
-it('lists 500 contexts of 20 files, contacts none of their servers and runs none of their plugins', async () => {
+it('lists 500 contexts from 20 files without contacting a server or running a plugin', async () => {
   const list = await product.client
     .open('contexts.list', {})
     .until(({ contexts }) => contexts.length >= files * perFile)
@@ -122,7 +122,7 @@ it('lists 500 contexts of 20 files, contacts none of their servers and runs none
   expect([contacts, await runsSoFar()]).toEqual([0, []])
 })
 
-it('after one context was opened, only its server was contacted and only its plugin ran, once', async () => {
+it('opening a context contacts only its server and runs only its plugin, once', async () => {
   const started = performance.now()
   const { id } = await product.ready('real')
   const alone = Math.round(performance.now() - started)
@@ -137,7 +137,7 @@ it('after one context was opened, only its server was contacted and only its plu
   expect(contacts).toBe(0)
 })
 
-it('slow and dead contexts never delay another', async () => {
+it('slow and unreachable contexts do not delay others', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
     await product.client.call('contexts.open', { context: idOf(name) })
   await expect.poll(() => contacts, { timeout: 5000 }).toBeGreaterThan(0)
@@ -158,7 +158,7 @@ it('slow and dead contexts never delay another', async () => {
   sessions.close()
 })
 
-it('closing contexts ends their connections and their plugins at once', async () => {
+it('closing contexts immediately closes their connections and stops their plugins', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
     await product.client.call('contexts.close', { context: idOf(name) })
   const children = async (): Promise<string> => {
@@ -169,7 +169,7 @@ it('closing contexts ends their connections and their plugins at once', async ()
   await expect.poll(children, { timeout: 2000 }).toBe('')
 })
 
-it('a context that is written to a file appears, and one that is removed disappears, unasked', async () => {
+it('picks up added and removed contexts automatically', async () => {
   const path = join(folder, 'config-5')
   const text = await readFile(path, 'utf8')
   const list = product.client.open('contexts.list', {})
@@ -191,7 +191,7 @@ it('a context that is written to a file appears, and one that is removed disappe
   list.close()
 })
 
-it('an open context that is taken out of its file is told, and the others live on', async () => {
+it('removing an open context from its file does not affect the others', async () => {
   const path = join(folder, 'config-0')
   const { contexts: entries, ...rest } = parse(await readFile(path, 'utf8')) as Record<
     string,

@@ -82,8 +82,8 @@ function conversions(questions: readonly DefaultsQuestion[]): readonly Required<
   })
 }
 
-describe('built-in objects alone', () => {
-  it('get their defaults', () => {
+describe('defaulting performance', () => {
+  it('applies defaults to a Deployment', () => {
     const container = {
       name: 'web',
       image: 'shop/web:1',
@@ -110,7 +110,7 @@ describe('built-in objects alone', () => {
   })
 })
 
-describe('built-in objects beside the server’s own types', () => {
+describe('built-in types compared with upstream', () => {
   needsOracle('defaults')
   let total = 0
   let agreeing = 0
@@ -122,9 +122,9 @@ describe('built-in objects beside the server’s own types', () => {
   it.for([
     ['the corpus', corpusQuestions],
     ['the sample cluster', sampleQuestions],
-    ['objects that nobody thought of', () => random(count)],
+    ['random objects', () => random(count)],
     ['autoscalers with annotations', oldAutoscalers],
-  ] as const)('are decoded alike: %s', { timeout: patience }, ([, questionsOf], { skip }) => {
+  ] as const)('decodes %s identically', { timeout: patience }, ([, questionsOf], { skip }) => {
     skip(questionsOf === corpusQuestions && !hasCorpus, 'No corpus: set GATEHOUSE_SHARED.')
     const questions = questionsOf()
     expect(questions.length).toBeGreaterThan(0)
@@ -133,7 +133,7 @@ describe('built-in objects beside the server’s own types', () => {
     expect(unexpected(questions, found).slice(0, 20)).toEqual([])
   })
 
-  it('are refused alike where they do not decode', { timeout: patience }, () => {
+  it('rejects the same undecodable objects', { timeout: patience }, () => {
     const questions = random(count / 2, 0.01)
     const found = compared(questions)
     figure(
@@ -145,7 +145,7 @@ describe('built-in objects beside the server’s own types', () => {
     expect(unexpected(questions, found).slice(0, 20)).toEqual([])
   })
 
-  it('are converted alike to the other versions of their kind', { timeout: patience }, () => {
+  it('converts objects to other versions identically', { timeout: patience }, () => {
     const asked = conversions([...random(count), ...oldAutoscalers()]).flatMap(question => {
       const ours = convertBuiltIn(question.object as JsonObject, kindOf(question.to))
       return ours === null ? [] : [{ question, ours }]
@@ -167,7 +167,7 @@ describe('built-in objects beside the server’s own types', () => {
     expect(found.length).toBeGreaterThan(count / 4)
   })
 
-  it('come from the types and defaults of this release, as they are written down', {
+  it('has an up-to-date builtIn.gen.json', {
     timeout: patience,
   }, () => {
     const stdout = runOracle(binary, '', ['types'])
@@ -175,7 +175,7 @@ describe('built-in objects beside the server’s own types', () => {
     expect(stdout === readFileSync(generated, 'utf8')).toBe(true)
   })
 
-  it('agree all', () => {
+  it('matches on every object', () => {
     figure('admission.defaults.oracle', `${agreeing}/${total}`, 'objects', 'all')
     expect(total).toBeGreaterThan(1000)
     expect(agreeing).toBe(total)

@@ -140,7 +140,7 @@ const stepsOf = (run: Run, app: string) => run.steps.filter(({ ref }) => ref?.na
 const texts = (plan: Plan): string =>
   plan.consequences.map(({ severity, text }) => `${severity}: ${text}`).join('\n')
 
-it('what will not move is said before, with the reason, and not waited for', async () => {
+it('explains in the plan which Pods will not be evicted, and skips them', async () => {
   const plan = await test.plan(drain(), node('node-1'))
   expect(names(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
   const said = texts(plan)
@@ -166,28 +166,28 @@ it('what will not move is said before, with the reason, and not waited for', asy
   expect(names(allowed)).toEqual(expect.arrayContaining(['scratch', 'lone']))
 })
 
-it('a pod that is made anew on the node under its name is not evicted again', async () => {
+it('does not evict a Pod again after it is recreated with the same name', async () => {
   await test.cluster.apply(again)
-  await eventually('it runs', async () => (await podsOf('again')).some(isReady))
+  await eventually('the Pod is ready', async () => (await podsOf('again')).some(isReady))
   const [before] = await podsOf('again')
   const run = await test.carryOut(drain({ podSelector: 'app=again' }), node('node-1'))
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
-  await eventually('it is there again', async () => (await podsOf('again')).some(isReady))
+  await eventually('the Pod is recreated', async () => (await podsOf('again')).some(isReady))
   const [after] = await podsOf('again')
   expect(after?.metadata.name).toBe(before?.metadata.name)
   expect(after?.metadata.uid).not.toBe(before?.metadata.uid)
   await test.cluster.kubectl(['delete', 'statefulset', 'again', '-n', ns])
-  await eventually('it is gone', async () => (await podsOf('again')).length === 0)
+  await eventually('the Pod is deleted', async () => (await podsOf('again')).length === 0)
   await test.carryOut({ type: 'uncordon' }, node('node-1'))
 })
 
-it('a grace of 0 is refused', async () => {
+it('rejects a grace period of 0', async () => {
   await expect(test.plan(drain({ grace: 0 }), node('node-1'))).rejects.toMatchObject({
     body: { message: expect.stringMatching(/must be at least 1 second/) },
   })
 })
 
-it('budgets are respected, what is held is told with its numbers, and a cancel leaves what is done', async () => {
+it('respects PDBs, reports blocked evictions and keeps completed steps on cancel', async () => {
   const before = new Set((await podsOf('web')).map(({ metadata }) => metadata.uid))
   const run = await test.send(await test.plan(drain(), node('node-1')))
   let least = Number.POSITIVE_INFINITY
@@ -232,7 +232,7 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
   )
 })
 
-it('what is not gone in time is reported with what holds it, and goes once that is gone', async () => {
+it('reports the blocker on timeout, and succeeds on retry once it is removed', async () => {
   const run = await test.send(await test.plan(drain({ timeout: 3 }), node('node-1')))
   const ended = await run.over()
   const [step] = ended.steps.filter(({ phase }) => phase !== 'done')
@@ -251,14 +251,14 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   ])
 })
 
-it('a budget that refuses an eviction is no trouble of the server', async () => {
+it("does not treat a PDB's 429 response as a server problem", async () => {
   const [pod] = await podsOf('never')
   const plan = await test.plan({ type: 'evict', grace: -1 }, test.ref('pods', pod?.metadata.name ?? '', ns))
   expect(plan.steps[0]?.problem?.status).toBe(429)
   expect(api().session.state.get().trouble ?? null).toBeNull()
 })
 
-it('only what can never go is left: the plan is refused with the reason', async () => {
+it('rejects the plan if no remaining Pod can be evicted', async () => {
   await expect(test.plan(drain(), node('node-1'))).rejects.toMatchObject({
     body: {
       reason: 'NeverMet',
@@ -283,7 +283,7 @@ it('nothing is evicted from a node that is not cordoned', async () => {
   expect((await (await test.send(plan)).over()).steps).toMatchObject([{ error: { reason: 'NotCordoned' } }])
 })
 
-it('a pod that came after the review is named, and one that does not end says what holds it', async () => {
+it('reports a Pod scheduled after the review, and the finalizer of a terminating Pod', async () => {
   const plan = await test.plan(ofHeld, node('node-2'))
   await test.cluster.apply(held('second'))
   const { steps } = await (await test.send(plan)).over()
@@ -293,7 +293,7 @@ it('a pod that came after the review is named, and one that does not end says wh
   ])
 })
 
-it('also on a node that was cordoned before, a pod that came later fails the drain, and is in its next try', async () => {
+it('a late Pod fails the drain of an already cordoned node and is included in the retry', async () => {
   const plan = await test.plan(ofHeld, node('node-2'))
   await test.cluster.apply(held('third'))
   const run = await test.send(plan)

@@ -65,18 +65,18 @@ type Case = readonly [what: string, write: Write, except?: 'message']
 /** Valid and invalid requests for every verb. `message` marks cases whose error text may differ. */
 export const dryRunCases: readonly Case[] = [
   ['a new object', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('tried') }],
-  ['one that is there', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('feature-flags') }],
+  ['an existing object', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('feature-flags') }],
   [
-    'one in no namespace',
+    'a missing namespace',
     { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dry}`, body: map('tried') },
   ],
-  ['a name that is none', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('No_Name') }],
+  ['an invalid name', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('No_Name') }],
   ['no name', { method: 'POST', path: `${shop}/configmaps${dry}`, body: map('') }],
   ['too many replicas', { method: 'POST', path: deployments + dry, body: deployment(40) }],
   ['a warning', { method: 'POST', path: deployments + dry, body: deployment(3) }],
   ['an unknown field', { method: 'POST', path: deployments + dry, body: deployment(3, { more: 1 }) }],
   [
-    'an unknown field, strictly',
+    'an unknown field with strict validation',
     {
       method: 'POST',
       path: `${deployments + dry}&fieldValidation=Strict`,
@@ -93,12 +93,12 @@ export const dryRunCases: readonly Case[] = [
     { method: 'POST', path: deployments + dry, body: deployment(3, { spec: { template: {} } }) },
     'message',
   ],
-  ['an odd dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: map('tried') }],
+  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: map('tried') }],
   [
-    'an odd fieldValidation',
+    'an invalid fieldValidation',
     { method: 'POST', path: `${shop}/configmaps${dry}&fieldValidation=x`, body: map('tried') },
   ],
-  ['no JSON', { method: 'POST', path: `${shop}/configmaps${dry}`, body: 'no json' }, 'message'],
+  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dry}`, body: 'no json' }, 'message'],
   ['an array', { method: 'POST', path: `${shop}/configmaps${dry}`, body: [] }, 'message'],
   [
     'another kind',
@@ -120,7 +120,7 @@ export const dryRunCases: readonly Case[] = [
   ],
   ['no namespace in the path', { method: 'POST', path: `/api/v1/configmaps${dry}`, body: map('tried') }],
   [
-    'an odd media type',
+    'an unsupported media type',
     { method: 'POST', path: `${shop}/configmaps${dry}`, body: 'x', type: 'text/csv' },
     'message',
   ],
@@ -129,7 +129,7 @@ export const dryRunCases: readonly Case[] = [
     { method: 'PUT', path: `${shop}/configmaps/feature-flags${dry}`, body: map('feature-flags') },
   ],
   [
-    'an older version',
+    'a stale resourceVersion',
     {
       method: 'PUT',
       path: `${shop}/configmaps/feature-flags${dry}`,
@@ -146,9 +146,9 @@ export const dryRunCases: readonly Case[] = [
     'message',
   ],
   ['another name', { method: 'PUT', path: `${shop}/configmaps/feature-flags${dry}`, body: map('other') }],
-  ['a replacement of nothing', { method: 'PUT', path: `${shop}/configmaps/none${dry}`, body: map('none') }],
+  ['replacing a missing object', { method: 'PUT', path: `${shop}/configmaps/none${dry}`, body: map('none') }],
   [
-    'a lease by replacement',
+    'creating a Lease with PUT',
     {
       method: 'PUT',
       path: `/apis/coordination.k8s.io/v1/namespaces/shop/leases/none${dry}`,
@@ -160,7 +160,7 @@ export const dryRunCases: readonly Case[] = [
     { method: 'PATCH', path: `${deployments}/web${dry}`, body: { spec: { replicas: 4 } }, type: merge },
   ],
   [
-    'a merge patch that is refused',
+    'a denied merge patch',
     { method: 'PATCH', path: `${deployments}/web${dry}`, body: { spec: { replicas: 40 } }, type: merge },
   ],
   [
@@ -188,7 +188,7 @@ export const dryRunCases: readonly Case[] = [
     },
   ],
   [
-    'an order of elements',
+    'reordering list elements',
     {
       method: 'PATCH',
       path: `${deployments}/web${dry}`,
@@ -224,12 +224,12 @@ export const dryRunCases: readonly Case[] = [
     },
   ],
   [
-    'a JSON patch that is none',
+    'a malformed JSON patch',
     { method: 'PATCH', path: `${deployments}/web${dry}`, body: { a: 1 }, type: operations },
     'message',
   ],
   [
-    'a patch of another name',
+    'a patch that changes the name',
     {
       method: 'PATCH',
       path: `${deployments}/web${dry}`,
@@ -237,25 +237,32 @@ export const dryRunCases: readonly Case[] = [
       type: merge,
     },
   ],
-  ['a patch of nothing', { method: 'PATCH', path: `${deployments}/none${dry}`, body: {}, type: merge }],
-  ['a patch of no type', { method: 'PATCH', path: `${deployments}/web${dry}`, body: {} }, 'message'],
+  [
+    'patching a missing object',
+    { method: 'PATCH', path: `${deployments}/none${dry}`, body: {}, type: merge },
+  ],
+  [
+    'a patch without a patch type',
+    { method: 'PATCH', path: `${deployments}/web${dry}`, body: {} },
+    'message',
+  ],
   [
     'a strategic patch of a custom resource',
     { method: 'PATCH', path: `${limits}/default${dry}`, body: {}, type: strategic },
     'message',
   ],
   ['a custom resource', { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 5 }) }],
-  ['one that is not valid', { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 0 }) }],
+  ['an invalid custom resource', { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 0 }) }],
   [
-    'one that breaks a rule',
+    'a custom resource that violates a CEL rule',
     { method: 'POST', path: limits + dry, body: limit({ maxReplicas: 1, minReplicas: 2 }) },
   ],
   [
-    'a patch of one',
+    'patching a custom resource',
     { method: 'PATCH', path: `${limits}/default${dry}`, body: { spec: { maxReplicas: 20 } }, type: merge },
   ],
   [
-    'a replacement of one',
+    'replacing a custom resource',
     {
       method: 'PUT',
       path: `${limits}/default${dry}`,
@@ -264,7 +271,7 @@ export const dryRunCases: readonly Case[] = [
   ],
   ['a pod', { method: 'POST', path: `/api/v1/namespaces/default/pods${dry}`, body: pod() }],
   [
-    'a pod against the standard',
+    'a Pod that violates Pod Security',
     { method: 'POST', path: `${shop}/pods${dry}`, body: pod({ hostNetwork: true }) },
   ],
   [
@@ -273,7 +280,7 @@ export const dryRunCases: readonly Case[] = [
     'message',
   ],
   [
-    'a tag that is refused',
+    'a denied image tag',
     {
       method: 'POST',
       path: `/api/v1/namespaces/default/pods${dry}`,
@@ -291,16 +298,16 @@ export const dryRunCases: readonly Case[] = [
   ['a namespace', { method: 'POST', path: `/api/v1/namespaces${dry}`, body: core('Namespace', 'tried') }],
   ['a deletion', { method: 'DELETE', path: `${shop}/configmaps/feature-flags${dry}` }],
   [
-    'a deletion by its body',
+    'deleting with dryRun in the body',
     {
       method: 'DELETE',
       path: `${shop}/configmaps/feature-flags`,
       body: { kind: 'DeleteOptions', apiVersion: 'v1', dryRun: ['All'] },
     },
   ],
-  ['a deletion of nothing', { method: 'DELETE', path: `${shop}/configmaps/none${dry}` }],
+  ['deleting a missing object', { method: 'DELETE', path: `${shop}/configmaps/none${dry}` }],
   [
-    'a deletion of another one',
+    'deleting with a failed UID precondition',
     {
       method: 'DELETE',
       path: `${shop}/configmaps/feature-flags`,
@@ -308,16 +315,16 @@ export const dryRunCases: readonly Case[] = [
     },
     'message',
   ],
-  ['a deletion of a deployment', { method: 'DELETE', path: `${deployments}/web${dry}` }],
-  ['a deletion of a service', { method: 'DELETE', path: `${shop}/services/web${dry}` }],
-  ['a deletion of a pod', { method: 'DELETE', path: `/api/v1/namespaces/default/pods/evicted${dry}` }],
-  ['a deletion of a custom resource', { method: 'DELETE', path: `${limits}/default${dry}` }],
-  ['a deletion of a namespace', { method: 'DELETE', path: `/api/v1/namespaces/shop${dry}` }],
-  ['a deletion of a namespace that stays', { method: 'DELETE', path: `/api/v1/namespaces/default${dry}` }],
-  ['a deletion of many', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=team` }],
-  ['a deletion of none', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=none` }],
+  ['deleting a Deployment', { method: 'DELETE', path: `${deployments}/web${dry}` }],
+  ['deleting a Service', { method: 'DELETE', path: `${shop}/services/web${dry}` }],
+  ['deleting a Pod', { method: 'DELETE', path: `/api/v1/namespaces/default/pods/evicted${dry}` }],
+  ['deleting a custom resource', { method: 'DELETE', path: `${limits}/default${dry}` }],
+  ['deleting a namespace', { method: 'DELETE', path: `/api/v1/namespaces/shop${dry}` }],
+  ['deleting the default namespace', { method: 'DELETE', path: `/api/v1/namespaces/default${dry}` }],
+  ['deleting a collection', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=team` }],
+  ['deleting an empty collection', { method: 'DELETE', path: `${shop}/configmaps${dry}&labelSelector=none` }],
   [
-    'a scale',
+    'updating the scale subresource',
     {
       method: 'PUT',
       path: `${deployments}/web/scale${dry}`,
@@ -330,7 +337,7 @@ export const dryRunCases: readonly Case[] = [
     },
   ],
   [
-    'a patched scale',
+    'patching the scale subresource',
     {
       method: 'PATCH',
       path: `${deployments}/web/scale${dry}`,
@@ -339,7 +346,7 @@ export const dryRunCases: readonly Case[] = [
     },
   ],
   [
-    'a status',
+    'patching the status subresource',
     {
       method: 'PATCH',
       path: `${deployments}/web/status${dry}`,
@@ -356,12 +363,12 @@ export const dryRunCases: readonly Case[] = [
     },
   ],
   [
-    'a connection',
+    'an exec request',
     { method: 'POST', path: `/api/v1/namespaces/default/pods/failed/exec${dry}&command=x` },
     'message',
   ],
   [
-    'a user without rights',
+    'a user without permissions',
     {
       method: 'POST',
       path: `${shop}/configmaps${dry}`,
@@ -369,7 +376,7 @@ export const dryRunCases: readonly Case[] = [
       headers: { 'impersonate-user': 'nobody' },
     },
   ],
-  ['a method that is none', { method: 'PUT', path: `${shop}/configmaps${dry}`, body: map('tried') }],
+  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dry}`, body: map('tried') }],
 ]
 
 const token = /^kube-api-access-[a-z0-9]{5}$/

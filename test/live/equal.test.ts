@@ -54,7 +54,7 @@ async function compareAll(id: string): Promise<void> {
 const rowsShown = (): number =>
   [...views.values()].reduce((sum, { receiver }) => sum + receiver.window().length, 0)
 
-it('lists equal what kubectl prints: columns, names, counts and cells', async () => {
+it("lists match kubectl's columns, names, counts and cells", async () => {
   expect(groups).toBeGreaterThanOrEqual(12)
   await compareAll('lists.equal')
   for (const [kind, { receiver }] of views) expect(receiver.window().length, kind).toBeGreaterThan(0)
@@ -62,7 +62,7 @@ it('lists equal what kubectl prints: columns, names, counts and cells', async ()
   expect(rowsShown()).toBeGreaterThanOrEqual(100)
 })
 
-it('lists are still equal after many random changes', async () => {
+it('lists still match after many random changes', async () => {
   const minChanges = isSoak ? 1000 : 150
   let changes = 0
   // A busy machine needs more rounds. Each has its own namespace and seeds.
@@ -85,7 +85,7 @@ it('lists are still equal after many random changes', async () => {
   await compareAll('lists.equal.churn')
 })
 
-it('lists are still equal after a cut of all connections with changes meanwhile', async () => {
+it('lists still match after changes during a disconnect', async () => {
   const down = await proxy.addFault({ action: 'reset' })
   expect(await proxy.cut()).toBeGreaterThan(0)
   await cluster.churn({ kind: 'configmaps', rate: 50, seconds: 1, seed: 7, namespace: 'churn-cut' })
@@ -93,7 +93,7 @@ it('lists are still equal after a cut of all connections with changes meanwhile'
   await compareAll('lists.equal.cut')
 })
 
-it('lists are still equal after their versions expired in the stream', async () => {
+it('lists still match after their resourceVersions expire', async () => {
   await proxy.addFault({ action: 'gone-event', open: true, count: views.size, match: { watch: true } })
   await cluster.apply(contentOf('before'))
   // Each watch receives 410 Gone with its next event.
@@ -102,7 +102,7 @@ it('lists are still equal after their versions expired in the stream', async () 
   await compareAll('lists.equal.gone')
 })
 
-it('lists are still equal after a restart of the server', async () => {
+it('lists still match after an API server restart', async () => {
   await cluster.takeDown()
   await Promise.all(
     [...views.values()].map(({ stream }) => stream.until(frame => phasesOf(frame).includes('stale'))),
@@ -117,12 +117,12 @@ it('lists are still equal after a restart of the server', async () => {
   await compareAll('lists.equal.restart')
 })
 
-it('a definition that changes its columns changes those of an open list', async () => {
+it('updates the columns of an open list when its CRD changes', async () => {
   await cluster.apply(definitions.replace('{name: Oil, type: string', '{name: Fuel, type: string'))
   expect(await untilEqual(cluster, 'lanterns.example.com', views.get('lanterns.example.com')!)).toEqual([])
 })
 
-it('a list that was empty when it was opened shows what comes as kubectl does', async () => {
+it('an initially empty list matches kubectl after an object is added', async () => {
   const { id } = await product.ready()
   const kind = { group: '', version: 'v1', resource: 'replicationcontrollers' }
   const empty = follow(heard => product.client.open('tables.view', viewOf(id, kind), heard))

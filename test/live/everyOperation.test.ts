@@ -259,7 +259,7 @@ const cannot: readonly { readonly id: RegExp; readonly reason: RegExp }[] = [
   { id: /^GET \/logs\//, reason: /^404/ },
 ]
 
-it('every operation of the API reference and of the server succeeds, but for those that are named', async () => {
+it('every operation succeeds, except for the expected failures', async () => {
   // The core group has all the special cases: proxies, streams, tokens and evictions.
   const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
   const all = byResource()
@@ -291,7 +291,7 @@ it.skipIf(referenceOperations.length === 0)('offers every operation of the API r
   expect(missing).toEqual([])
 })
 
-it('in a protected context none of those that could change something leaves, agreed to or not', async () => {
+it('a read-only context blocks every mutating operation, even with consent', async () => {
   const { protectedIds } = await engine.handlers['settings.change'](
     { protectedIds: [context] },
     new AbortController().signal,
@@ -304,7 +304,7 @@ it('in a protected context none of those that could change something leaves, agr
   figure(
     'operations.protected',
     `${changing.length - passed.length}/${changing.length}`,
-    'operations refused',
+    'operations rejected',
     'all',
   )
   expect(passed).toEqual([])

@@ -141,7 +141,7 @@ function expectRowsKept(): void {
   expect(Math.min(...view.seen.map(({ rows }) => rows))).toBeGreaterThanOrEqual(20)
 }
 
-describe('what ends a watch, and is over at once', () => {
+describe('transient faults', () => {
   const inPlace = (fault: Fault): Fault => ({
     ...fault,
     open: true,
@@ -154,15 +154,15 @@ describe('what ends a watch, and is over at once', () => {
     readonly shown?: string
     readonly figureId: string
   }>([
-    { name: 'an orderly end of the connection', fault: { action: 'cut' }, figureId: 'recovery.cut.watch' },
+    { name: 'a graceful close', fault: { action: 'cut' }, figureId: 'recovery.cut.watch' },
     { name: 'a reset', fault: { action: 'reset' }, figureId: 'recovery.reset' },
     {
-      name: 'an answer that ends in mid-line',
+      name: 'a truncated response',
       fault: { action: 'truncate' },
       figureId: 'recovery.truncated',
     },
     {
-      name: 'a line that is no JSON',
+      name: 'malformed JSON',
       fault: { action: 'malformed' },
       shown: 'relisting',
       figureId: 'recovery.malformed',
@@ -179,7 +179,7 @@ describe('what ends a watch, and is over at once', () => {
       shown: 'stale',
       figureId: 'recovery.error',
     },
-  ])('$name: rows stay, and are right within 5 s', async ({ fault, shown, figureId }) => {
+  ])('$name: keeps the rows and recovers within 5 s', async ({ fault, shown, figureId }) => {
     const start = performance.now()
     const id = await inject(inPlace(fault))
     const took = await recovered(await change(), start)
@@ -189,7 +189,7 @@ describe('what ends a watch, and is over at once', () => {
     expectRowsKept()
   })
 
-  it('410 as an answer: relisting while the old rows stay', async () => {
+  it('410 response: relists and keeps the old rows', async () => {
     const start = performance.now()
     await cutWatchInto({
       action: 'status',
@@ -203,7 +203,7 @@ describe('what ends a watch, and is over at once', () => {
     expectRowsKept()
   })
 
-  it('an answer that is late: stale meanwhile, then right', async () => {
+  it('delayed response: shows as stale and recovers', async () => {
     await cutWatchInto({ action: 'delay', delayMillis: 2500, count: 1, match: { ...ours, watch: true } })
     await phase('stale')
     await recovered(await change())
@@ -214,10 +214,10 @@ describe('what ends a watch, and is over at once', () => {
 /** After a watch has been open for a second, its next error does not count as a repeated failure. */
 const untilSound = (): Promise<void> => new Promise(resolve => setTimeout(resolve, 1100))
 
-describe('what lasts, and has a name', () => {
+describe('persistent errors', () => {
   beforeEach(untilSound)
 
-  it('401: login needed, for the whole context; the next login makes it live', async () => {
+  it('401: requires login for the whole context, and recovers on retry', async () => {
     await cutWatchInto({ action: 'status', status: 401, match: ours })
     const { error } = await phase('loginNeeded')
     expect(error.message).toMatch(/Sign in again/)
@@ -244,7 +244,7 @@ describe('what lasts, and has a name', () => {
     await recovered(name)
   })
 
-  it('404: the kind is gone, and its rows with it', async () => {
+  it('404: reports the kind as gone and clears the rows', async () => {
     await cutWatchInto({ action: 'status', status: 404, match: ours })
     const { error } = await phase('kindGone')
     expect(error.resource).toMatch(/configmaps in all namespaces/)
@@ -256,7 +256,7 @@ describe('what lasts, and has a name', () => {
   })
 })
 
-describe('while one watch among sound ones is silent', () => {
+describe('while one watch is stalled', () => {
   let other: Followed
   let missed: Promise<number>
   const allowed = 120_000
@@ -282,7 +282,7 @@ describe('while one watch among sound ones is silent', () => {
   })
   beforeEach(untilSound)
 
-  it('429: stale, asks again when told and not before', async () => {
+  it('429: shows as stale and honors Retry-After', async () => {
     const start = Date.now()
     await cutWatchInto({ action: 'status', status: 429, retryAfterSeconds: 2, match: ours })
     // If reconnecting is slow, the list is first stale because of the cut.
@@ -301,7 +301,7 @@ describe('while one watch among sound ones is silent', () => {
     figure('recovery.throttled', await recovered(await change()), 'ms', '<= 5000')
   })
 
-  it.each([500, 503])('%i: stale with the reason, tried again ever more slowly', async status => {
+  it.each([500, 503])('%i: shows as stale with the reason and retries with backoff', async status => {
     await cutWatchInto({ action: 'status', status, match: ours })
     await view.stream.until(
       ({ sources: [source] }) =>
@@ -319,7 +319,7 @@ describe('while one watch among sound ones is silent', () => {
   })
 
   it(
-    'the silent one is found, and what it missed arrives',
+    'detects the stalled watch and delivers the missed events',
     async () => {
       figure('recovery.silent', await missed, 'ms', `<= ${allowed}`)
       expect(await untilEqual(cluster, 'secrets', other)).toEqual([])
@@ -330,10 +330,10 @@ describe('while one watch among sound ones is silent', () => {
   )
 })
 
-describe('connections that are lost', () => {
+describe('lost connections', () => {
   beforeEach(untilSound)
 
-  it('a cut of everything shows as stale and recovers', async () => {
+  it('a full disconnect shows as stale and recovers', async () => {
     await inject({ action: 'reset' })
     const cut = performance.now()
     await proxy.cut()
@@ -359,7 +359,7 @@ describe('connections that are lost', () => {
     expectRowsKept()
   })
 
-  it('an engine that slept past the end of its watch is right within 5 s of waking', async () => {
+  it('recovers within 5 s of resuming from sleep', async () => {
     process.kill(product.app.pid, 'SIGSTOP')
     await new Promise(resolve => setTimeout(resolve, 12_000))
     await proxy.cut()
@@ -370,7 +370,7 @@ describe('connections that are lost', () => {
   })
 })
 
-it('nothing is left of it all: no socket, file, timer or listener', async () => {
+it('leaks no sockets, files, timers or listeners', async () => {
   await release()
   const stats = await proxy.stats()
   figure('left.watches', stats.openWatches, 'watches', '0')

@@ -28,7 +28,7 @@ async function told(...args: readonly string[]): Promise<readonly Told[]> {
   return (JSON.parse(stdout) as { findings: readonly Told[] }).findings
 }
 
-it('a new cluster has none', async () => {
+it('reports no findings for a new cluster', async () => {
   const { code, stdout, stderr } = await findings('--fail-on', 'info')
   expect(stdout).toContain('No findings.')
   expect([code, stderr]).toEqual([0, ''])
@@ -38,29 +38,29 @@ it('a new cluster has none', async () => {
 const declarations: readonly (readonly [string, string, boolean])[] = [
   ['a path without a slash', hook({ path: 'check' }), false],
   ['a path with an empty segment', hook({ path: '/a//b' }), false],
-  ['a path with a segment that is no DNS name', hook({ path: '/A' }), false],
-  ['a path with a slash at its end', hook({ path: '/a/b/' }), true],
+  ['a path segment that is not a DNS name', hook({ path: '/A' }), false],
+  ['a path with a trailing slash', hook({ path: '/a/b/' }), true],
   ['a name of two parts', hook({ name: 'a.b' }), false],
   ['a name of three parts', hook({ name: 'a.b.c' }), true],
-  ['* beside another operation', hook({ operations: '["*", CREATE]' }), false],
+  ['* combined with another operation', hook({ operations: '["*", CREATE]' }), false],
   ['a timeout of 31 seconds', hook({ timeout: 31 }), false],
   ['a timeout of 30 seconds', hook({ timeout: 30 }), true],
-  ['an address without TLS', hook({ url: 'http://a.example.com/x' }), false],
-  ['an address with a query', hook({ url: 'https://a.example.com/x?y' }), false],
-  ['an address with a user', hook({ url: 'https://u@a.example.com/x' }), false],
-  ['an address with a path', hook({ url: 'https://a.example.com/x' }), true],
+  ['a URL without TLS', hook({ url: 'http://a.example.com/x' }), false],
+  ['a URL with a query', hook({ url: 'https://a.example.com/x?y' }), false],
+  ['a URL with a user', hook({ url: 'https://u@a.example.com/x' }), false],
+  ['a URL with a path', hook({ url: 'https://a.example.com/x' }), true],
   [
-    'two conditions of one name',
+    'duplicate condition names',
     hook({ conditions: '[{name: c, expression: "true"}, {name: c, expression: "true"}]' }),
     false,
   ],
   ['a message of two lines', policy('{expression: "1 == 2", message: "a\\nb"}'), false],
-  ['a reason that is none', policy('{expression: "1 == 2", reason: Unheard}'), false],
+  ['an unknown reason', policy('{expression: "1 == 2", reason: Unheard}'), false],
   ['reason Unauthorized', policy('{expression: "1 == 2", reason: Unauthorized}'), false],
   ['reason Forbidden', policy('{expression: "1 == 2", reason: Forbidden}'), true],
   ['a policy that checks nothing', policy(''), false],
-  ['Deny beside Warn', binding('[Deny, Warn]'), false],
-  ['Warn beside Audit', binding('[Warn, Audit]'), true],
+  ['Deny with Warn', binding('[Deny, Warn]'), false],
+  ['Warn with Audit', binding('[Warn, Audit]'), true],
 ]
 
 interface Written {
@@ -93,7 +93,7 @@ function binding(actions: string): string {
   return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: tried}, spec: {policyName: p, validationActions: ${actions}}}`
 }
 
-it('declarations are called refused exactly where the server refuses them', async () => {
+it('flags exactly the declarations that the server rejects', async () => {
   const named = declarations.map(([what, yaml, isTaken], index) => {
     const name = `tried-${index}`
     return { what, yaml: yaml.replace('name: tried', `name: ${name}`), isTaken, name }
@@ -113,16 +113,16 @@ it('declarations are called refused exactly where the server refuses them', asyn
 it.each([
   ['spec.imagePullSecrets', 'imagePullSecrets: [Object.spec.imagePullSecrets{name: "x"}]', true],
   [
-    'a field of the Pod',
+    'a fieldRef',
     'containers: [Object.spec.containers{name: "p", env: [Object.spec.containers.env{name: "E", valueFrom: Object.spec.containers.env.valueFrom{fieldRef: Object.spec.containers.env.valueFrom.fieldRef{fieldPath: "metadata.name"}}}]}]',
     true,
   ],
   [
-    'a variable of the environment',
+    'an environment variable',
     'containers: [Object.spec.containers{name: "p", env: [Object.spec.containers.env{name: "E", value: "x"}]}]',
     false,
   ],
-])('%s is atomic to the server exactly where it is to us', async (_what, fields, isAtomic) => {
+])('agrees with the server on whether %s is atomic', async (_what, fields, isAtomic) => {
   const expression = `Object{spec: Object.spec{${fields}}}`
   const name = `atomic-${Math.random().toString(36).slice(2, 8)}`
   await cluster.apply(mutation(name, expression))
@@ -158,7 +158,7 @@ spec: {policyName: ${name}}
 `
 }
 
-it('calls that fail, expressions that fail and a mutation of an atomic list are found as the server meets them', async () => {
+it('reports failing webhook calls, failing expressions and mutations of atomic lists', async () => {
   const { caBundle } = { caBundle: Buffer.from(cluster.webhook.caPem).toString('base64') }
   await cluster.apply(configuration(caBundle))
   // Wait until the server has counted a failed webhook call and rejects the mutation.

@@ -117,10 +117,10 @@ const one = (id: string, claim: (forward: Forward) => boolean): Promise<ForwardL
 const stateOf = (id: string): Forward | undefined => list.value?.forwards.find(each => each.id === id)
 const localOf = (started: Forward): number => started.ports[0]?.local ?? 0
 
-describe('what may be forwarded to', () => {
+describe('forward targets', () => {
   beforeAll(() => ready(direct))
 
-  it('a Service leads to a ready pod, by the name that the pod gives the port', async () => {
+  it('resolves a Service to a ready Pod and its named port', async () => {
     const choices = await product.client.call('forwards.choices', { context: direct, ref: service })
     expect(choices).toMatchObject({
       ports: [{ asked: '80', remote: 8080, name: 'page', scheme: 'http' }],
@@ -135,7 +135,7 @@ describe('what may be forwarded to', () => {
     await forget(started.id)
   })
 
-  it('a Service without selector leads to the pods of its slices', async () => {
+  it('resolves a Service without a selector through its EndpointSlices', async () => {
     const { stdout } = await cluster.kubectl([
       'get',
       'pods',
@@ -158,17 +158,17 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
   })
 
   it.each([
-    ['a Service that is another name', ref('', 'services', 'elsewhere'), /ExternalName for db\.example\.org/],
+    ['an ExternalName Service', ref('', 'services', 'elsewhere'), /ExternalName for db\.example\.org/],
     ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
-  ])('%s is refused in words', async (_rule, to, message) => {
+  ])('rejects %s with an explanation', async (_rule, to, message) => {
     await expect(forward(direct, to, '81')).rejects.toMatchObject({
       body: { kind: 'invalid', message: expect.stringMatching(message) },
     })
   })
 
-  it('a port on which nothing listens ends the connection, and the list says why', async () => {
+  it('closes the connection and reports an error if nothing listens on the remote port', async () => {
     const free = await echoServer()
     const unused = portOf(free)
     await new Promise(resolve => free.close(resolve))
@@ -184,7 +184,7 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     await forget(started.id)
   })
 
-  it('a local port that is taken is told with who holds it', async () => {
+  it('reports what is using a busy local port', async () => {
     const started = await forward(direct, web, 'http')
     await expect(forward(direct, service, '80', localOf(started))).rejects.toMatchObject({
       body: {
@@ -201,8 +201,8 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
   })
 })
 
-describe('when a pod ends', () => {
-  it('connections to it end, new ones go to another pod, and every byte is right', async () => {
+describe('when a Pod terminates', () => {
+  it('closes its connections and routes new ones to another Pod without corrupting data', async () => {
     const connections = Number(process.env.GATEHOUSE_FORWARD_CONNECTIONS ?? 10)
     const megabytes = Number(process.env.GATEHOUSE_FORWARD_MEGABYTES ?? (isSoak ? 100 : 6))
     // Each client echoes half of its data before the Pod is deleted, and all of it afterward.
@@ -238,7 +238,7 @@ describe('when a pod ends', () => {
     await forget(started.id)
   })
 
-  it('a connection waits while none is ready, and the phase says so', async () => {
+  it('queues a connection and reports the waiting phase while no Pod is ready', async () => {
     const started = await forward(direct, web, 'http')
     await one(started.id, ({ phase }) => phase === 'open')
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=0'])
@@ -258,7 +258,7 @@ describe('when a pod ends', () => {
   })
 })
 
-it('connections that are cut at random end, hang nowhere and leave nothing behind', async () => {
+it('randomly dropped connections neither hang nor leak', async () => {
   await ready(proxied)
   const started = await forward(proxied, web, String(portOf(echo)))
   await one(started.id, ({ pod }) => pod !== '')
@@ -298,7 +298,7 @@ it('connections that are cut at random end, hang nowhere and leave nothing behin
   figure('forwards.cut.left', await left(), 'connections', '0')
 })
 
-it('a forward ends with its context, is remembered over a restart, and starts on demand alone', async () => {
+it('a forward stops with its context, persists across a restart and resumes only on request', async () => {
   await ready(proxied)
   const started = await forward(proxied, service, '80')
   await one(started.id, ({ phase }) => phase === 'open')
@@ -324,8 +324,8 @@ it('a forward ends with its context, is remembered over a restart, and starts on
   expect(await requested(localOf(started))).toMatchObject({ port: 8080 })
 })
 
-describe('the certificate that a webhook’s server presents', () => {
-  it('is asked for by a handshake once somebody agrees, and judged by name and bundle', async () => {
+describe('a webhook’s serving certificate', () => {
+  it('is fetched by TLS handshake after consent, and verified against the name and CA bundle', async () => {
     const authority = new Authority('hooks')
     const { cert, key } = authority.issue('DNS:hook.default.svc')
     let bytes = 0
@@ -382,7 +382,7 @@ describe('the certificate that a webhook’s server presents', () => {
   })
 })
 
-it('a context that is protected has its forwards stopped, and starts none', async () => {
+it('a read-only context stops its forwards and rejects new ones', async () => {
   const started = await forward(direct, web, 'http')
   await one(started.id, ({ phase }) => phase === 'open')
   await product.client.call('settings.change', { protectedIds: [direct] })

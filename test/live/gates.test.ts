@@ -35,7 +35,7 @@ beforeAll(async () => {
   let list = await counted()
   // Wait for the controllers to compute quota usage and create the default ServiceAccounts.
   for (const deadline = Date.now() + 60_000; !isFilled(list); ) {
-    if (Date.now() > deadline) throw new Error('the controllers did nothing')
+    if (Date.now() > deadline) throw new Error('timed out waiting for the controllers')
     await setTimeout(500)
     list = await counted()
   }
@@ -178,24 +178,24 @@ const requests: readonly (readonly [string, JsonObject])[] = [
     pod('shop', { serviceAccountName: 'puller', initContainers: [{ ...container, name: 'i' }] }),
   ],
   ['no token', pod('shop', { serviceAccountName: 'quiet' })],
-  ['an account that is not there', pod('shop', { serviceAccountName: 'gone' })],
+  ['a missing ServiceAccount', pod('shop', { serviceAccountName: 'gone' })],
   ['a priority class', pod('shop', { priorityClassName: 'high' })],
-  ['a priority class that is not there', pod('shop', { priorityClassName: 'gone' })],
-  ['another priority', pod('shop', { priority: 7 })],
+  ['a missing PriorityClass', pod('shop', { priorityClassName: 'gone' })],
+  ['a conflicting priority', pod('shop', { priority: 7 })],
   [
     'tolerations',
     pod('shop', { tolerations: [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists' }] }),
   ],
   ['a runtime class', pod('shop', { runtimeClassName: 'fast', nodeSelector: { zone: 'a' } })],
-  ['a runtime class that is not there', pod('shop', { runtimeClassName: 'gone' })],
+  ['a missing RuntimeClass', pod('shop', { runtimeClassName: 'gone' })],
   [
-    'another node than its runtime class',
+    'a nodeSelector that conflicts with the RuntimeClass',
     pod('shop', { runtimeClassName: 'fast', nodeSelector: { disk: 'slow' } }),
   ],
-  ['another overhead', pod('shop', { runtimeClassName: 'fast', overhead: { cpu: '1' } })],
+  ['a conflicting overhead', pod('shop', { runtimeClassName: 'fast', overhead: { cpu: '1' } })],
   ['overhead without a class', pod('shop', { overhead: { cpu: '1' } })],
-  ['a namespace that is not there', pod('nowhere')],
-  ['defaults of limits', pod('limited')],
+  ['a missing namespace', pod('nowhere')],
+  ['LimitRange defaults', pod('limited')],
   ['above a limit', pod('limited', { containers: [{ ...container, resources: { limits: { cpu: '3' } } }] })],
   ['above a quota', pod('limited', { containers: [asking({ cpu: '1500m' })] })],
   ['within a quota', pod('limited', { containers: [asking({ cpu: '1' })] })],
@@ -239,7 +239,7 @@ const requests: readonly (readonly [string, JsonObject])[] = [
   ['a safe pod', pod('strict', { containers: [{ ...container, securityContext: safe }] })],
   ['an unsafe template', other('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
   [
-    'a namespace with an odd level',
+    'a namespace with an invalid level',
     other('v1', 'Namespace', '', {
       metadata: { name: 'x', labels: { 'pod-security.kubernetes.io/enforce': 'hard' } },
     }),
@@ -329,8 +329,8 @@ function comparable(object: JsonObject): unknown {
   return { annotations, finalizers, spec }
 }
 
-describe('gates on a real server', () => {
-  it('make of objects what it makes of them, and refuse in its words', async () => {
+describe('admission plugins compared with a real server', () => {
+  it('produce the same mutations, warnings and errors', async () => {
     const differing = new Set<string>()
     const wrong: string[] = []
     for (const [title, object] of requests) {
@@ -357,7 +357,7 @@ describe('gates on a real server', () => {
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=ada']],
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=bob']],
     ['nodes', 'get', ['get', 'node', 'p', '--as=ada']],
-  ])('refuses access to %s (%s) as it does', async (resource, verb, args) => {
+  ])('denies access to %s (%s) with the same message', async (resource, verb, args) => {
     const { stderr } = await cluster.kubectl(args)
     const isNamespaced = resource === 'pods'
     const request = creationOf(pod('shop'), {
@@ -376,11 +376,15 @@ describe('gates on a real server', () => {
       'Role',
       { rules: [{ apiGroups: [''], resources: ['pods', 'secrets'], verbs: ['patch', 'get', 'list'] }] },
     ],
-    ['what he has', 'Role', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['patch'] }] }],
+    [
+      'a role with the user’s own permissions',
+      'Role',
+      { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['patch'] }] },
+    ],
     ['a binding', 'RoleBinding', bindingOf('ClusterRole', 'system:basic-user')],
-    ['a binding to a role that is not there', 'RoleBinding', bindingOf('Role', 'gone')],
-    ['a binding to his own role', 'RoleBinding', bindingOf('Role', 'pods')],
-  ])('refuses rights that a user gives and does not have: %s', async (_, kind, more) => {
+    ['a binding to a missing role', 'RoleBinding', bindingOf('Role', 'gone')],
+    ['a binding to the user’s own role', 'RoleBinding', bindingOf('Role', 'pods')],
+  ])('matches the privilege escalation check for %s', async (_, kind, more) => {
     const object = other('rbac.authorization.k8s.io/v1', kind, 'shop', more)
     for (const user of ['ada', 'bob']) {
       const args = ['create', '--dry-run=server', '-f', '-', `--as=${user}`, '--validate=false']
@@ -391,7 +395,7 @@ describe('gates on a real server', () => {
     }
   })
 
-  it('refuses an apply that may patch and not create', async () => {
+  it('denies an apply if the user can patch but not create', async () => {
     const args = ['apply', '--server-side', '--dry-run=server', '-f', '-', '--as=ada', '--validate=false']
     const { stderr } = await cluster.kubectl(args, { input: JSON.stringify(pod('shop')) })
     const user = { username: 'ada', groups: ['system:authenticated'] }

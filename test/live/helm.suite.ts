@@ -90,7 +90,7 @@ afterAll(async () => {
 
 describe('releases installed by helm', () => {
   it.each(sampled(Object.values(realistic.releases), 3))(
-    '$name equals helm history and helm get',
+    '$name matches helm history and helm get',
     expectEqualToHelm,
   )
 
@@ -118,7 +118,7 @@ describe('releases installed by helm', () => {
     await expectEqualToHelm(release)
   })
 
-  it('equals helm for a chart with a subchart and global values, after a rollback', async () => {
+  it('matches helm for a chart with a subchart and global values, after a rollback', async () => {
     const chart = join(cluster.dir, 'umbrella')
     await cp(join(import.meta.dirname, '../support/realistic/charts/webapp'), join(chart, 'charts/webapp'), {
       recursive: true,
@@ -163,7 +163,7 @@ describe('releases installed by helm', () => {
 })
 
 describe('changed and unreadable releases', () => {
-  it('follows drift and deleted objects live', async () => {
+  it('detects drift and deleted objects as they happen', async () => {
     const { storage } = await latestOf(checkout)
     const stream = admin.client.open('helm.resources', { context, storage, reveal: false })
     await stream.until(isChecked)

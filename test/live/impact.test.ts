@@ -236,14 +236,14 @@ it('applies webhook match conditions, and lists what it did not check', async ()
   expect(impact.gaps).toEqual([expect.stringContaining('DELETE'), expect.stringContaining('Secrets')])
 })
 
-it('does not call a new failurePolicy harmless', async () => {
+it('reports a changed failurePolicy', async () => {
   expect(headlines(await applying(webhook({ failurePolicy: 'Fail' })))).toEqual([
     expect.stringMatching(/^Would add \d+ finding/),
     'Would change the call settings of 1 webhook',
   ])
 })
 
-it('says so when it cannot read the policies', async () => {
+it('reports a gap when it cannot read the policies', async () => {
   const user = await startWriting(cluster.userKubeconfig('team'))
   try {
     await cluster.kubectl(['create', 'rolebinding', 'team', '-n', 'one', '--clusterrole=edit', '--user=team'])

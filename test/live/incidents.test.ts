@@ -185,7 +185,7 @@ async function gatehouse(command: string) {
   return { code, ...JSON.parse(stdout) }
 }
 
-it('shows whatever a built-in object owns in `gatehouse tree`', async () => {
+it('shows all dependents of a built-in object in `gatehouse tree`', async () => {
   const uid = await kubectl('get node node-1 -o jsonpath={.metadata.uid}')
   await apply('incidents/owned.yaml', text => text.replace('@UID@', uid))
   const { nodes } = await gatehouse('tree node/node-1')

@@ -144,7 +144,7 @@ async function recovered(name: string, row: string, start = performance.now()): 
   return took
 }
 
-it('connections that swallow everything: the list is stale, and the context says that the server is silent', async () => {
+it('marks the list stale and the server unresponsive when connections stall', async () => {
   const start = performance.now()
   await proxy.stall()
   const stale = await phase('proxied', 'stale')
@@ -161,7 +161,7 @@ it('connections that swallow everything: the list is stale, and the context says
   await session('proxied', ({ phase: now }) => now === 'ready')
 })
 
-it('a server that answers with errors: the context says so, the rows stay, and all is right soon after', async () => {
+it('reports server errors, keeps the rows and recovers', async () => {
   const start = performance.now()
   await proxy.addFault({ action: 'status', status: 503, match: { path: '^/(api|apis)/' } })
   await proxy.cut()
@@ -190,7 +190,7 @@ it('notices a revoked permission although the server keeps the watch', async () 
   reportBudget('life.revoked.back', await recovered('viewer', await change(), again), 'ms', 15_000)
 })
 
-it('a plugin whose login ended: login needed in its own words, without secrets; rows stay with their age', async () => {
+it("shows the plugin's redacted error when the login expires, and keeps the rows", async () => {
   await writePlugin(null)
   // No count: the other contexts behind the proxy could use it up before this one reconnects.
   await proxy.addFault({ action: 'status', status: 401, match: { path: '^/api' } })
@@ -213,7 +213,7 @@ it('a plugin whose login ended: login needed in its own words, without secrets; 
   await viewNamed('proxied').stream.until(isLive)
 })
 
-it('an aggregated API that is down is named with what its APIService says; other lists are live', async () => {
+it('reports an unavailable aggregated API with its APIService status, and keeps other lists live', async () => {
   const discovery = product.client.open('resources.discovery', { context: idOf('direct') })
   await discovery.until(({ readAt }) => readAt > 0)
   const start = performance.now()
@@ -230,7 +230,7 @@ it('an aggregated API that is down is named with what its APIService says; other
   discovery.close()
 })
 
-it('a CRD whose versions change, that goes and comes: discovery and open lists follow', async () => {
+it('updates discovery and open lists when a CRD is changed, deleted and recreated', async () => {
   const discovery = product.client.open('resources.discovery', { context: idOf('direct') })
   const preferred = (version: string) =>
     discovery.until(({ resources }) =>
@@ -301,7 +301,7 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   }
 })
 
-it('a server that restarts: stale at once, refused in words, right again; restored from a backup, too', async () => {
+it('recovers from an API server restart and from an etcd restore', async () => {
   const view = viewNamed('direct')
   const gone = cluster.takeDown()
   const refused = await untilRefused(cluster.server)

@@ -58,7 +58,7 @@ const open = (...args: Parameters<typeof openLog> extends [unknown, unknown, ...
 const numbersOf = (text: string): readonly number[] =>
   [...text.matchAll(/^n (\d+) /gm)].map(([, number]) => Number(number))
 
-describe('one pod', () => {
+describe('a single Pod', () => {
   beforeAll(() =>
     makePod(cluster, 'plain', {
       containers: [
@@ -72,7 +72,7 @@ describe('one pod', () => {
     }),
   )
 
-  it('is followed: lines come with the time that the node wrote', async () => {
+  it("follows the log with the node's timestamps", async () => {
     const { stream } = open(objectTarget('pods', 'plain'))
     const frame = await stream.until(one => textsOf(one).includes('late'))
     expect(textsOf(frame)).toEqual(['line 1', 'line 2', 'line 3', 'line 4', 'line 5', 'late'])
@@ -81,7 +81,7 @@ describe('one pod', () => {
     stream.close()
   })
 
-  it('shows the last lines, or those since, where it is asked to', async () => {
+  it('supports tail and sinceSeconds', async () => {
     const tail = open(objectTarget('pods', 'plain'), { tail: 2, follow: false })
     const ended = await tail.stream.until(one => one.sources[0]?.phase === 'ended')
     expect(textsOf(ended)).toEqual(['line 5', 'late'])
@@ -91,7 +91,7 @@ describe('one pod', () => {
     since.stream.close()
   })
 
-  it('that has no earlier run says so', async () => {
+  it('reports that there are no previous logs', async () => {
     const { stream } = open(objectTarget('pods', 'plain'), { previous: true })
     const frame = await stream.until(one => one.sources[0]?.phase === 'failed')
     expect(frame.sources[0]?.reason?.message).toBe(
@@ -100,7 +100,7 @@ describe('one pod', () => {
     stream.close()
   })
 
-  it('that cannot be there waits, and begins by itself', async () => {
+  it('waits for a missing Pod and starts streaming automatically', async () => {
     const { stream } = open(objectTarget('pods', 'later'))
     await stream.until(one => one.sources.length === 0 && one.problems.length === 0)
     const release = join(app.dataFolder, 'release-init')
@@ -121,7 +121,7 @@ describe('one pod', () => {
     all.stream.close()
   })
 
-  it('that is restarted is followed over its runs, each line once, and its earlier run can be read', async () => {
+  it('follows restarts without duplicate lines, and reads the previous logs', async () => {
     await makePod(cluster, 'crashing', {
       containers: [{ name: 'app', command: shell('echo "run $$ begins"; echo "run $$ ends"; exit 3') }],
     })
@@ -140,7 +140,7 @@ describe('one pod', () => {
 })
 
 describe('pods of a Deployment', () => {
-  it('are merged by time at first, and one that joins is read from its first line', async () => {
+  it('are merged by timestamp, and a new Pod is read from its first line', async () => {
     const template = (replicas: number) =>
       JSON.stringify({
         apiVersion: 'apps/v1',
@@ -186,7 +186,7 @@ describe('pods of a Deployment', () => {
   })
 })
 
-it('a connection that is cut again and again loses no number and repeats none', {
+it('neither loses nor repeats lines across repeated disconnects', {
   timeout: 300_000 + counted * 10,
 }, async () => {
   const random = seededRandom(seed)
@@ -214,7 +214,7 @@ it('a connection that is cut again and again loses no number and repeats none', 
   stream.close()
 })
 
-it('50,000 lines a second are all accounted for, in bounded memory', {
+it('accounts for every line at 50,000 lines per second, in bounded memory', {
   timeout: 300_000 + floodSeconds * 10_000,
 }, async () => {
   const rate = 50_000

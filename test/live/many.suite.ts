@@ -63,7 +63,7 @@ const median = (times: readonly number[]): number =>
 const idOf = (product: Running, name: string): string =>
   product.contexts.find(context => context.name === name)!.id
 
-it('seventeen sick contexts beside them do not delay three well ones', async () => {
+it('17 failing contexts do not delay three healthy ones', async () => {
   // Alternate between two backends, so that machine load affects both equally.
   const calm = await startProduct({ kubeconfig: fleet.kubeconfig })
   const crowded = await startProduct({ kubeconfig: fleet.kubeconfig })
@@ -94,7 +94,7 @@ it('seventeen sick contexts beside them do not delay three well ones', async () 
   }
 })
 
-it('one list over all twenty has the rows of the well ones at once, and tells how the others stand', async () => {
+it('a merged list of 20 contexts shows the healthy rows promptly and the status of the others', async () => {
   const product = await startProduct({ kubeconfig: fleet.kubeconfig })
   try {
     const ids = [...sick.map(({ name }) => name), ...well].map(name => idOf(product, name))

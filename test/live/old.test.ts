@@ -56,7 +56,7 @@ async function unequal(followed: Followed, ...args: readonly string[]): Promise<
 const open = (resource: Parameters<typeof viewOf>[1], labelSelector = ''): Followed =>
   follow(heard => product.client.open('tables.view', { ...viewOf(context, resource), labelSelector }, heard))
 
-it('it is 1.31, and says so', async () => {
+it('reports server version 1.31', async () => {
   const sessions = product.client.open('contexts.sessions', {})
   const [state] = await sessions.until(states => states.some(({ phase }) => phase === 'ready'))
   sessions.close()
@@ -64,7 +64,7 @@ it('it is 1.31, and says so', async () => {
   expect(server.version).toMatch(/^v1\.31\./)
 })
 
-it('900 objects come by pages, equal kubectl’s rows, and are watched from there on', async () => {
+it('lists 900 objects in pages like kubectl, then watches them', async () => {
   const began = performance.now()
   const view = open(configMaps)
   await view.stream.until(frame => isLive(frame) && frame.total >= 900)
@@ -82,14 +82,14 @@ it('900 objects come by pages, equal kubectl’s rows, and are watched from ther
   view.close()
 })
 
-it('selectors are the server’s', async () => {
+it('applies label selectors on the server', async () => {
   const view = open(configMaps, 'parity=odd')
   await view.stream.until(frame => isLive(frame) && frame.total === 450)
   expect(await unequal(view, 'configmaps', '-l', 'parity=odd')).toEqual([])
   view.close()
 })
 
-it('discovery names what 1.31 serves, and nothing failed', async () => {
+it('discovers the resources of 1.31 without failures', async () => {
   const stream = product.client.open('resources.discovery', { context })
   const { resources, failures } = await stream.until(({ readAt }) => readAt > 0)
   stream.close()
@@ -105,7 +105,7 @@ it('discovery names what 1.31 serves, and nothing failed', async () => {
   ])
 })
 
-it('schemas come by OpenAPI v3', async () => {
+it('loads schemas from OpenAPI v3', async () => {
   const schema = await product.client.call('resources.schema', {
     context,
     group: 'apps',
@@ -115,7 +115,7 @@ it('schemas come by OpenAPI v3', async () => {
   expect(Object.keys(schema.schemas)).toContain(schema.root)
 })
 
-it('the admission inventory shows what there is, and misses nothing that 1.31 does not have', async () => {
+it('lists admission policies without errors for kinds that 1.31 does not serve', async () => {
   await kubectl(['create', '-f', '-'], policy)
   const policies = product.client.open('admission.policies', { context })
   // Policies and bindings arrive through separate watches.

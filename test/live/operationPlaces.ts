@@ -81,7 +81,7 @@ export function objectOf(operation: ApiOperationSummary, world: World, name: str
   const kind = operation.kind
   const object = objectFor(operation, kind, { [key]: value }, { ...world.made, name })
   if (object === null)
-    throw new Error(`nobody says how an object of ${operation.group}/${operation.resource} is made`)
+    throw new Error(`nobody says how an object of ${operation.group}/${operation.resource} is defined`)
   return object
 }
 

@@ -76,7 +76,7 @@ export async function runCall(handlers: Calls, call: ApiCall): Promise<Outcome> 
 
 function textOf(error: AppError['body'] | undefined): string {
   return error === undefined
-    ? 'nothing was said'
+    ? 'no error details'
     : `${error.status ?? error.reason ?? error.kind} ${error.message}`
 }
 

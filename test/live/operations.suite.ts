@@ -276,7 +276,7 @@ const cases: readonly Case[] = [
   ),
 ]
 
-it('every operation does on the server what its plan says', async () => {
+it('every operation has its planned effect on the server', async () => {
   const types = operationForms.options.map(({ shape }) => shape.type.value)
   // Drain is tested in a separate file.
   const untried = types.filter(
@@ -303,79 +303,79 @@ it('every operation does on the server what its plan says', async () => {
 
 it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
   [
-    'a DaemonSet is not scaled',
+    'scaling a DaemonSet',
     () => ({ type: 'scale', replicas: 2 }),
     () => on('daemonsets.apps', 'agent'),
     /one Pod on each eligible node/,
   ],
   [
-    'a Pod is not restarted',
+    'restarting a Pod',
     () => ({ type: 'restart' }),
     () => on('pods', 'unscheduled'),
     /Only Deployments, StatefulSets and DaemonSets/,
   ],
-  ['what is not paused is not resumed', () => ({ type: 'resume' }), web, /not paused/],
+  ['resuming a rollout that is not paused', () => ({ type: 'resume' }), web, /not paused/],
   [
-    'there is no revision 99',
+    'rolling back to a missing revision',
     () => ({ type: 'rollBack', revision: 99 }),
     web,
     /Revision 99 of Deployment ops\/web was not found/,
   ],
   [
-    'a label breaks a rule',
+    'an invalid label value',
     () => ({ type: 'labels', changes: { team: 'not so' } }),
     web,
     /a valid label must be/,
   ],
   [
-    'a node is not labelled as a taint may not be',
+    'an invalid taint key',
     () => ({ type: 'taints', set: [{ key: 'a b', value: '', effect: 'NoSchedule' }], remove: [] }),
     () => node('node-1'),
     /name part must consist/,
   ],
   [
-    'a decision stays',
+    'denying an approved CSR',
     () => ({ type: 'deny', reason: '', message: '' }),
     () => test.ref('certificatesigningrequests', 'good'),
     /already approved/,
   ],
   [
-    'a pod never moves',
+    'binding a Pod that is already bound',
     () => ({ type: 'bind', node: 'node-2' }),
     () => on('pods', 'unscheduled'),
     /already bound to node node-1/,
   ],
   [
-    'a token lasts ten minutes',
+    'a token lifetime under ten minutes',
     () => ({ type: 'token', audiences: [], seconds: 60, boundPod: '' }),
     () => on('serviceaccounts', 'robot'),
     /between 600 seconds/,
   ],
   [
-    'an immutable ConfigMap stays',
+    'editing an immutable ConfigMap',
     () => ({ type: 'keys', set: { a: new Uint8Array([1]) } }),
     () => on('configmaps', 'frozen'),
     /is immutable/,
   ],
   [
-    'there is no such container',
+    'an unknown container',
     () => ({ type: 'containers', containers: { nope: { image: 'x' } } }),
     web,
     /has no container nope\. Available containers: main/,
   ],
   [
-    'a finalizer that is not there',
+    'removing a missing finalizer',
     () => ({ type: 'removeFinalizers', finalizers: ['no.such/one'] }),
     () => on('configmaps', 'held'),
     /has no finalizer/,
   ],
-])('refused in words: %s', async (_name, operation, target, words) => {
+])('rejects %s', async (_name, operation, target, words) => {
   await expect(test.plan(operation(), target())).rejects.toMatchObject({
     body: { kind: 'invalid', message: expect.stringMatching(words) },
   })
 })
 
-it('a write that another one came before is refused, and nothing of the other is lost', async () => {
+it('fails with a conflict after a concurrent write and preserves that write', async () => {
   const ref = on('configmaps', 'raced')
   const plan = await test.plan({ type: 'keys', set: { a: new TextEncoder().encode('mine') } }, ref)
   await test.cluster.kubectl(['patch', 'configmap', 'raced', '-n', ns, '-p', '{"data":{"a":"theirs"}}'])
@@ -384,7 +384,7 @@ it('a write that another one came before is refused, and nothing of the other is
   expect(at(await test.get(ref), 'data', 'a')).toBe('theirs')
 })
 
-it('a number of replicas that another one set meanwhile is not overwritten, and that is said', async () => {
+it('reports a conflict instead of overwriting a concurrent replica change', async () => {
   const plan = await test.plan({ type: 'scale', replicas: 4 }, web())
   await test.cluster.kubectl(['scale', 'deployment', 'web', '-n', ns, '--replicas', '1'])
   const run = await (await test.send(plan)).over()
@@ -400,7 +400,7 @@ it('a number of replicas that another one set meanwhile is not overwritten, and 
   expect(at(await test.get(web()), 'spec', 'replicas')).toBe(1)
 })
 
-it.each(['configmaps', 'secrets'])('keys of %s are byte-identical, binary ones too', async resource => {
+it.each(['configmaps', 'secrets'])('round-trips text and binary keys of %s byte for byte', async resource => {
   const ref = on(resource, 'bytes')
   const values: Readonly<Record<string, Uint8Array<ArrayBuffer>>> = { 'store.p12': binary, ...texts }
   expect((await test.carryOut({ type: 'keys', set: { ...values } }, ref)).phase).toBe('done')
@@ -444,7 +444,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
     'spec',
   ],
   [
-    'labelling',
+    'labeling',
     () => ({ type: 'labels', changes: { kept: null, fresh: 'x' } }),
     () => on('configmaps', 'settings'),
     'metadata',
@@ -456,14 +456,14 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
     'data',
   ],
   ['suspending', () => ({ type: 'suspend' }), () => on('cronjobs.batch', 'nightly'), 'spec'],
-])('%s is made undone by the inverse of what was written', async (_name, operation, target, field) => {
+])('undoes %s', async (_name, operation, target, field) => {
   const partOf = (object: KubeObject): unknown =>
     field === 'metadata' ? object.metadata.labels : (object as Readonly<Record<string, unknown>>)[field]
   const before = partOf(await test.get(target()))
   const run = await test.carryOut(operation(), target())
   expect(partOf(await test.get(target()))).not.toEqual(before)
   // A concurrent status update can cause a conflict, so retry with a new plan.
-  await eventually('it is undone', async () => {
+  await eventually('the undo succeeds', async () => {
     const plan = await test.engine.handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)
     const undone = await (await test.send(plan)).over()
     const [step] = undone.steps
@@ -474,7 +474,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   await expect.poll(async () => partOf(await test.get(target()))).toEqual(before)
 })
 
-it('revisions tell their cause and images, newest first', async () => {
+it('lists revisions with their change cause and images, newest first', async () => {
   const revisions = await test.engine.handlers['operations.revisions'](
     { context: test.context, ref: web() },
     signal,
@@ -486,7 +486,7 @@ it('revisions tell their cause and images, newest first', async () => {
   ])
 })
 
-it('scaling says what an autoscaler will make of it', async () => {
+it('warns that an HPA will override the replica count', async () => {
   const { consequences } = await test.plan({ type: 'scale', replicas: 9 }, web())
   expect(consequences.map(({ text }) => text)).toContain(
     'HorizontalPodAutoscaler web will scale the workload back down to at most 4 (maxReplicas).',

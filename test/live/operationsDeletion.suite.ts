@@ -92,7 +92,7 @@ async function makeOwned(namespace: string): Promise<void> {
   // Is deleted, because its other owner does not exist.
   await own(namespace, 'secret', 'left', [top, gone])
   await eventually(
-    'its pods are there',
+    'the Pods exist',
     async () => [...(await contentOf(namespace))].filter(key => key.includes('/pods|')).length === 2,
   )
 }
@@ -118,7 +118,7 @@ async function own(
   if (code !== 0) throw new Error(stderr)
 }
 
-it('a Job leaves its pods behind where nothing is said, and that is said', async () => {
+it('warns that deleting a Job orphans its Pods by default', async () => {
   await test.cluster.apply(job)
   const pods = async () =>
     (
@@ -127,7 +127,7 @@ it('a Job leaves its pods behind where nothing is said, and that is said', async
         labelSelector: 'job-name=leaver',
       })
     ).items
-  await eventually('its pod is there', async () => (await pods()).length === 1)
+  await eventually('the Pod exists', async () => (await pods()).length === 1)
   const target = test.ref('jobs.batch', 'leaver', 'default')
   const plan = await test.plan(remove({ propagation: null }), target)
   expect(texts(plan)).toMatch(/1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/)
@@ -136,7 +136,7 @@ it('a Job leaves its pods behind where nothing is said, and that is said', async
   expect(await pods()).toHaveLength(1)
 })
 
-it('what is in a namespace is counted, a typed name is asked for, and what holds it is explained', async () => {
+it("counts a namespace's objects, requires typed confirmation and explains a stuck deletion", async () => {
   await test.cluster.apply(full)
   await untilRootCa('full')
   const target = test.ref('namespaces', 'full')
@@ -152,7 +152,7 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   ).rejects.toMatchObject({ body: { kind: 'invalid' } })
   expect((await test.carryOut(remove(), target)).phase).toBe('done')
   const stuck = () => test.engine.handlers['operations.stuck']({ context: test.context, ref: target }, signal)
-  await eventually('its conditions tell', async () =>
+  await eventually('the conditions report remaining finalizers', async () =>
     /NamespaceFinalizersRemaining|still have finalizers/.test(JSON.stringify(await stuck())),
   )
   const explained = await stuck()
@@ -191,7 +191,7 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
 
 // The garbage collector discovers new kinds every 30 s, so these run after the faster tests.
 it.each(['Background', 'Foreground', 'Orphan'] as const)(
-  'in the %s, what goes is what was said to go',
+  '%s deletion removes exactly the previewed objects',
   async propagation => {
     const namespace = `goes-${propagation.toLowerCase()}`
     await makeOwned(namespace)
@@ -210,10 +210,10 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
     expect((await test.carryOut(remove({ propagation }), target)).phase).toBe('done')
     const isSettled = async (): Promise<boolean> =>
       [...(await contentOf(namespace))].every(key => expected.has(key))
-    await eventually('what was said to go is gone', isSettled)
+    await eventually('the previewed objects are deleted', isSettled)
     // Wait for the garbage collector to finish, so that any extra deletions are visible.
     await eventually(
-      'the secret with another owner lost this one',
+      'the shared Secret has one owner left',
       async () =>
         propagation === 'Orphan' ||
         ((await test.get(test.ref('secrets', 'shared', namespace))).metadata.ownerReferences ?? []).length ===
@@ -234,7 +234,7 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
   },
 )
 
-it('kinds that may not be read are named, and the preview says that it is not complete', async () => {
+it('names forbidden kinds and marks the preview incomplete', async () => {
   await test.cluster.apply(seldom)
   const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
   try {
@@ -255,7 +255,7 @@ it('kinds that may not be read are named, and the preview says that it is not co
   }
 })
 
-it('with a definition all its objects go, and they are counted', async () => {
+it('counts the custom resources that are deleted with a CRD', async () => {
   await test.cluster.apply(gadgets)
   const target: ObjectRef = test.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
   const plan = await test.plan(remove(), target)
@@ -276,7 +276,7 @@ async function ownedBy(ref: ObjectRef) {
   return { ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid }] }
 }
 
-it('data that goes with an owner, or with the definition of that owner, is named and takes typing', async () => {
+it('warns of PVC data loss and requires typed confirmation when deleting its owner or the CRD', async () => {
   const gadget = test.ref('gadgets.test.dev', 'g1', 'default')
   const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
   await make(
@@ -305,7 +305,7 @@ it('data that goes with an owner, or with the definition of that owner, is named
   }
 })
 
-it('a namespace that another one owns goes with it, and so do its contents', async () => {
+it('includes an owned namespace and its contents', async () => {
   await make('Namespace', { name: 'parent' })
   await make('Namespace', { name: 'child', ...(await ownedBy(test.ref('namespaces', 'parent'))) })
   await make('Secret', { name: 'inside', namespace: 'child' })
@@ -314,7 +314,7 @@ it('a namespace that another one owns goes with it, and so do its contents', asy
   )
 })
 
-it('a deletion that is tried again is of what failed only, with what goes with it by now', async () => {
+it('retries only the failed deletions, with an updated preview', async () => {
   const refs = ['calm', 'changed'].map(name => test.ref('configmaps', name, 'default'))
   const changed = test.ref('configmaps', 'changed', 'default')
   for (const { name, namespace } of refs) await make('ConfigMap', { name, namespace })
@@ -327,9 +327,9 @@ it('a deletion that is tried again is of what failed only, with what goes with i
   expect(texts(plan)).toContain('1 Secret will also be deleted')
 })
 
-it('objects of a definition that serves no version are not said to be none', async () => {
+it('reports an unknown object count for a CRD with no served version', async () => {
   await test.cluster.apply(definition.replace('served: true', 'served: false'))
-  await eventually('it is not served', () => api().findKind('test.dev', 'Gadget') === null)
+  await eventually('the kind is no longer served', () => api().findKind('test.dev', 'Gadget') === null)
   expect(texts(await test.plan(remove(), gadgetDefinition()))).toContain('Could not count them')
 })
 

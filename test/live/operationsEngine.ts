@@ -103,15 +103,17 @@ function follow(engine: Engine, id: string): RunUnderTest {
   })
   latest = state.take() ?? latest
   const run = (): Run => {
-    if (latest === undefined) throw new Error('the run tells nothing')
+    if (latest === undefined) throw new Error('the run has no state yet')
     return latest
   }
   const until = async (claim: (run: Run) => boolean, milliseconds = 60_000): Promise<Run> => {
-    await eventually('the run gets there', () => latest !== undefined && claim(latest), milliseconds).catch(
-      (error: unknown) => {
-        throw new Error(`${String(error)}: ${JSON.stringify(latest)}`)
-      },
-    )
+    await eventually(
+      'the run reaches the expected state',
+      () => latest !== undefined && claim(latest),
+      milliseconds,
+    ).catch((error: unknown) => {
+      throw new Error(`${String(error)}: ${JSON.stringify(latest)}`)
+    })
     return run()
   }
   return {

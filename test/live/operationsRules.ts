@@ -13,7 +13,7 @@ export function operationRules(engine: () => EngineUnderTest): void {
 }
 
 const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> = {
-  'variables keep their order, and new ones come after those that they may refer to': async test => {
+  'keeps the order of environment variables and appends new ones': async test => {
     const ref = test.ref('cronjobs.batch', 'nightly', 'ops')
     const after = async (env: Record<string, string | null>) => {
       await test.carryOut({ type: 'containers', containers: { main: { env } } }, ref)
@@ -34,7 +34,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     expect(await after({ D: '$(A)', C: '4', B: null, A: '5' })).toBe('A=5 C=4 D=$(A)')
     expect(await after({ A: null, C: null, D: null })).toBe('')
   },
-  'in bulk what is so already is unchanged, and what was refused is not done by trying again': async test => {
+  'a bulk operation skips unchanged objects, and a retry does not bypass a rejection': async test => {
     const refs = ['raced', 'frozen'].map(name => test.ref('configmaps', name, 'ops'))
     const label = { type: 'labels', changes: { bulk: 'yes' } } as const
     await test.carryOut(label, ...refs.slice(1))
@@ -46,7 +46,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     await run.over()
     await expect(run.retry()).rejects.toThrow(/frozen.* immutable/)
   },
-  'a key is written beside changes of others, and never over one made since it was shown': async test => {
+  'preserves concurrent changes to other keys and rejects a stale edit of the same key': async test => {
     const ref = test.ref('configmaps', 'raced', 'ops')
     const plan = await test.plan({ type: 'keys', set: { mine: bytes('1') } }, ref)
     await test.carryOut({ type: 'keys', set: { theirs: bytes('2') } }, ref)
@@ -57,7 +57,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     await expect(from('1')).rejects.toThrow(/Another client changed the key theirs/)
     expect((await from('2')).canSend).toBe(true)
   },
-  'a taint that came since the review is not lost': async test => {
+  'preserves a taint that was added after the review': async test => {
     const ref = test.ref('nodes', 'node-1')
     const plan = (key: string) =>
       test.plan({ type: 'taints', set: [{ key, value: '', effect: 'PreferNoSchedule' }], remove: [] }, ref)
@@ -66,7 +66,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     expect((await (await test.send(mine)).over()).steps).toMatchObject([{ error: { kind: 'conflict' } }])
     expect(listAt(await test.get(ref), 'spec', 'taints')).toMatchObject([{ key: 'theirs' }])
   },
-  'finalizers of both lists of a namespace are removed together': async test => {
+  'removes the metadata and spec finalizers of a namespace together': async test => {
     await test.cluster.apply(
       'apiVersion: v1\nkind: Namespace\nmetadata: {name: both, finalizers: [a.dev/a, b.dev/b]}',
     )
@@ -75,32 +75,31 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     const { metadata, spec } = await test.get(ref)
     expect([metadata.finalizers, spec]).toEqual([['b.dev/b'], {}])
   },
-  'an approver sees whom a certificate names, needs the usual role only, and is told what it lacks':
-    async test => {
-      await test.cluster.apply(approver)
-      const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
-      const denial = (type: OperationType, ...targets: ObjectRef[]) =>
-        viewer.engine.handlers['operations.denial']({ context: viewer.context, type, targets }, signal)
-      try {
-        const ref = test.ref('certificatesigningrequests', 'open')
-        await expect.poll(() => denial('approve', ref)).toBeNull()
-        expect(await denial('evict', test.ref('pods', 'db-0', 'ops'))).toContain(
-          'No permission to create pods/eviction in namespace ops',
-        )
-        const plan = await viewer.plan({ type: 'approve', reason: '', message: '' }, ref)
-        expect(plan.consequences).toMatchObject([
-          {
-            severity: 'danger',
-            text: expect.stringContaining(
-              'Subject and SANs: O=system:masters, CN=someone, DNS:a.test, IP:10.0.0.1.',
-            ),
-          },
-        ])
-        expect((await (await viewer.send(plan)).over()).steps).toMatchObject([{ phase: 'done' }])
-      } finally {
-        await viewer.stop()
-      }
-    },
+  'shows the CSR subject, needs only the approver role and reports missing permissions': async test => {
+    await test.cluster.apply(approver)
+    const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
+    const denial = (type: OperationType, ...targets: ObjectRef[]) =>
+      viewer.engine.handlers['operations.denial']({ context: viewer.context, type, targets }, signal)
+    try {
+      const ref = test.ref('certificatesigningrequests', 'open')
+      await expect.poll(() => denial('approve', ref)).toBeNull()
+      expect(await denial('evict', test.ref('pods', 'db-0', 'ops'))).toContain(
+        'No permission to create pods/eviction in namespace ops',
+      )
+      const plan = await viewer.plan({ type: 'approve', reason: '', message: '' }, ref)
+      expect(plan.consequences).toMatchObject([
+        {
+          severity: 'danger',
+          text: expect.stringContaining(
+            'Subject and SANs: O=system:masters, CN=someone, DNS:a.test, IP:10.0.0.1.',
+          ),
+        },
+      ])
+      expect((await (await viewer.send(plan)).over()).steps).toMatchObject([{ phase: 'done' }])
+    } finally {
+      await viewer.stop()
+    }
+  },
 }
 
 const approver = `

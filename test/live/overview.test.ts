@@ -67,7 +67,7 @@ it('lists a stuck namespace and an unavailable APIService as problems', async ()
   stream.close()
 })
 
-it('a user without rights gets what the server lets everyone see, and each denial by verb and resource', async () => {
+it('reports each denied verb and resource for a user without permissions', async () => {
   const { id } = await team.ready()
   const stream = team.client.open('overview.view', { context: id })
   const overview = await stream.until(
@@ -81,7 +81,7 @@ it('a user without rights gets what the server lets everyone see, and each denia
   stream.close()
 })
 
-it('the requests of a session are recorded with status and audit id, the streams with their age', async () => {
+it("records a session's requests with status and audit ID, and its open streams", async () => {
   const { id } = await admin.ready()
   const stream = admin.client.open('diagnostics.timings', { context: id })
   const { detail } = await stream.until(value => (value.detail?.requests.length ?? 0) > 5)

@@ -256,7 +256,7 @@ it('reports ambiguous rules and namespaces', async () => {
   ])
 })
 
-it('tells a missing policy from one that the user cannot list', async () => {
+it('distinguishes a missing policy from one that the user cannot list', async () => {
   const error = await createKey('short')()
   expect(await causesOf(error.replace("'keys'", "'gone'"))).toMatchObject([{ state: 'missing', targets: [] }])
   const viewer = await startProduct({ kubeconfig: cluster.userKubeconfig('viewer') })

@@ -93,7 +93,7 @@ function customAnswer({ schema, document, old }: Question): Answer {
     },
   }
   const custom = readDefinition(definition, 'v1')
-  if (custom === null) throw new Error('no definition')
+  if (custom === null) throw new Error('could not read the CRD')
   const read = custom.pruneAndDefault(document as never)
   const before = (old ?? null) as never
   const checked = custom.validate(read.object, before)
@@ -143,11 +143,11 @@ function differences(wanted: Answer, found: Answer): readonly string[] {
 const isAnswered = ({ error = '' }: Answer): boolean =>
   !error.startsWith('panic: ') && !error.startsWith('structural: ')
 
-describe('patches and schemas beside the server’s own libraries', () => {
+describe('patches and schemas compared with upstream', () => {
   needsOracle('patch')
   let [total, agreeing] = [0, 0]
 
-  it.each(['json', 'apply', 'custom'] as const)('agrees on documents, faults and warnings: %s', kind => {
+  it.each(['json', 'apply', 'custom'] as const)('agrees on documents, errors and warnings: %s', kind => {
     const draw = new Draw(20260101)
     const questions = Array.from({ length: 1500 }, () => drafts[kind](draw))
     const wanted = ask(questions)
@@ -165,7 +165,7 @@ describe('patches and schemas beside the server’s own libraries', () => {
     expect(differing.length).toBe(0)
   })
 
-  it('compares enough', () => {
+  it('makes at least 4,000 comparisons', () => {
     figure('admission.patch.oracle', `${agreeing}/${total}`, 'comparisons', 'all')
     expect(total).toBeGreaterThanOrEqual(4000)
   })

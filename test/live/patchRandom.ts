@@ -22,7 +22,7 @@ export class Draw {
 
   of<T>(from: readonly T[]): T {
     const drawn = from[this.below(from.length)]
-    if (drawn === undefined) throw new Error('there is nothing to draw from')
+    if (drawn === undefined) throw new Error('cannot pick from an empty list')
     return drawn
   }
 }

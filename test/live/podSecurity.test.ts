@@ -63,9 +63,9 @@ function levelOf(level: string, version: string): LevelVersion {
   return readPolicy(labels).enforce
 }
 
-describe('gates, against the code of the server', () => {
+describe('admission plugins compared with upstream', () => {
   needsOracle('podsecurity')
-  it('checks pods of every level and version with the same words', () => {
+  it('reports the same Pod Security violations for every level and version', () => {
     const maker = new PodMaker(20_260)
     const questions = Array.from({ length: 6000 }, () => ({
       pod: maker.pod(),
@@ -83,7 +83,7 @@ describe('gates, against the code of the server', () => {
     report('admission.podsecurity.oracle', 'pods', wrong, questions.length)
   })
 
-  it('reads labels of namespaces as the server does', () => {
+  it('parses namespace labels identically', () => {
     const maker = new PodMaker(7)
     const levels = ['privileged', 'baseline', 'restricted', 'Restricted', '']
     const questions = Array.from({ length: 2000 }, () => ({
@@ -113,7 +113,7 @@ describe('gates, against the code of the server', () => {
     report('admission.podsecurity.labels', 'namespaces', wrong, questions.length)
   })
 
-  it('allows and refuses access for the same reason', () => {
+  it('makes the same RBAC decisions for the same reasons', () => {
     const questions = randomAccess(11, 4000)
     const answers = askOracle(questions.map(access => ({ access })))
     const wrong = questions.flatMap((access, at) => {
@@ -157,7 +157,7 @@ describe('gates, against the code of the server', () => {
     report('admission.rbac.oracle', 'questions', wrong, questions.length)
   })
 
-  it('fills in and refuses what a limit range says', () => {
+  it('applies the same LimitRange defaults and denials', () => {
     const maker = new PodMaker(33)
     const amounts = () =>
       Object.fromEntries(

@@ -85,7 +85,7 @@ describe('problems and maps on a realistic cluster', () => {
     }
   })
 
-  describe('with planted failures', () => {
+  describe('with injected failures', () => {
     let found: readonly ClusterProblem[] = []
 
     beforeAll(async () => {

@@ -26,7 +26,7 @@ afterAll(async () => {
   await product?.stop()
 })
 
-it('a user limited to two namespaces sees those two, and what is denied names verb, resource and scope', async () => {
+it('a user limited to two namespaces sees both, and a denial names the verb, resource and scope', async () => {
   const entry = await product.ready()
   expect(entry.namespace).toBe('shop')
   const { client } = product
@@ -63,7 +63,7 @@ it('a user limited to two namespaces sees those two, and what is denied names ve
   expect([...names.names].sort()).toEqual(['payments', 'shop'])
 })
 
-it('a right that is granted later shows without a reconnect', async () => {
+it('picks up a newly granted permission without reconnecting', async () => {
   const entry = await product.ready()
   const secrets = { group: '', version: 'v1', resource: 'configmaps' }
   const view = product.client.open('tables.view', viewOf(entry.id, secrets, { namespaces: ['shop'] }))

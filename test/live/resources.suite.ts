@@ -58,13 +58,13 @@ async function openObject(info: ResourceInfo, namespace: string, name: string): 
     if (state.status.phase !== 'live') return `its object ${name} is ${JSON.stringify(state.status)}`
     return state.object?.metadata.name === name && state.object.kind === info.kind
       ? null
-      : 'another object came'
+      : 'received a different object'
   } finally {
     opened.close()
   }
 }
 
-it('every resource that discovery offers lists, watches and opens as its verbs allow', async () => {
+it('lists, watches and opens every discovered resource that supports it', async () => {
   const failures: string[] = []
   for (const info of discovery.resources) {
     const failure = await openKind(info).catch((error: Error) => error.message)
@@ -108,7 +108,7 @@ it.skipIf(referenceOperations.length === 0)('discovers every resource of the API
   expect(missing).toEqual([])
 })
 
-it('a CRD that is created while a context is open appears in discovery and lists, without a reconnect', async () => {
+it('discovers and lists a new CRD without reconnecting', async () => {
   const stream = product.client.open('resources.discovery', { context })
   await stream.until(({ resources }) => resources.length > 0)
   await cluster.apply(crd)

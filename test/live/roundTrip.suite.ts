@@ -52,8 +52,8 @@ afterAll(async () => {
   await app?.stop()
 })
 
-describe.skipIf(!isThere)('manifests of public projects', () => {
-  it('are saved with one line changed, and dry runs of them are those of kubectl', async () => {
+describe.skipIf(!isThere)('manifests from public projects', () => {
+  it("change by exactly one line when edited, and their dry runs match kubectl's", async () => {
     const all = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
@@ -61,7 +61,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     const outcomes = await inParallel(files, 3, file => roundTrip(file, all.indexOf(file)))
     const wrong = outcomes.filter(outcome => outcome !== '')
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
-    console.log(`${counts.objects} objects; ${counts.refusedFiles} files are refused by both`)
+    console.log(`${counts.objects} objects; ${counts.refusedFiles} files are rejected by both`)
     expect(wrong).toEqual([])
     expect(counts.refusedFiles).toBeLessThan(files.length * (isSoak ? 0.5 : 0.75))
     if (isSoak) expect(counts.objects).toBe(corpusObjects().length)
@@ -83,7 +83,7 @@ async function roundTrip(file: string, number: number): Promise<string> {
   counts.objects += count
   if (faults.length > 0) counts.refusedFiles++
   if (file.endsWith(refusedFile))
-    return faults.length > 0 && theirs.failure !== '' ? '' : `${file}: not refused by both`
+    return faults.length > 0 && theirs.failure !== '' ? '' : `${file}: not rejected by both`
   // kubectl prints no objects if any of them is rejected.
   if (
     faults.length === 0 &&

@@ -103,7 +103,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'apply: create, change, give up a field, conflict, force',
+    name: 'apply: create, change, remove a field, conflict, force',
     steps: [
       {
         method: 'PATCH',
@@ -146,7 +146,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'an older version, and a version on create',
+    name: 'a stale resourceVersion, and a resourceVersion on create',
     steps: [
       { method: 'POST', path: maps, body: map('raced') },
       { method: 'PUT', path: `${maps}/raced`, body: map('raced', { resourceVersion: '1' }) },
@@ -156,7 +156,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'finalizers hold a deletion up',
+    name: 'finalizers block deletion',
     steps: [
       { method: 'POST', path: maps, body: map('held', waits) },
       { method: 'DELETE', path: `${maps}/held` },
@@ -171,7 +171,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'preconditions of a deletion',
+    name: 'delete preconditions',
     steps: [
       { method: 'POST', path: maps, body: map('guarded') },
       { method: 'DELETE', path: `${maps}/guarded`, body: { preconditions: { uid: 'other' } } },
@@ -180,7 +180,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'dependents go in the background',
+    name: 'background deletion',
     steps: [
       { method: 'POST', path: maps, body: map('back') },
       { method: 'POST', path: maps, of: last => map('back-child', reference(last)) },
@@ -199,7 +199,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'dependents go first',
+    name: 'foreground deletion',
     steps: [
       { method: 'POST', path: maps, body: map('front') },
       {
@@ -214,7 +214,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'a job gets labels of its own, and keeps its pods',
+    name: 'a Job gets generated labels',
     steps: [
       {
         method: 'POST',
@@ -233,7 +233,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'a pod is bound once',
+    name: 'binding a missing Pod',
     steps: [
       {
         method: 'POST',
@@ -248,7 +248,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'a kind comes and goes',
+    name: 'creating and deleting a CRD',
     steps: [
       { method: 'POST', path: definitions, body: definition },
       { method: 'GET', path: lamps, until: 200 },
@@ -267,7 +267,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'a namespace that something holds up',
+    name: 'namespace deletion blocked by a finalizer',
     steps: [
       { method: 'POST', path: '/api/v1/namespaces?fieldManager=one', body: { metadata: { name: 'brief' } } },
       { method: 'GET', path: '/api/v1/namespaces/brief/serviceaccounts/default', until: 200 },
@@ -294,7 +294,7 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'options that do not go together',
+    name: 'invalid option combinations',
     steps: [
       { method: 'DELETE', path: `${maps}/x`, body: { propagationPolicy: 'Orphan', orphanDependents: true } },
       { method: 'PATCH', path: `${maps}/raced?force=true`, type: merge, body: {} },

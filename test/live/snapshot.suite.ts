@@ -202,7 +202,7 @@ const named = ({ rows }: Table) =>
     ]),
   )
 
-it('tables of every kind have the columns and the cells of the real server', async () => {
+it('returns the same table columns and cells as the real server for every kind', async () => {
   const different: object[] = []
   let rows = 0
   let kinds = 0
@@ -252,7 +252,7 @@ describe('discovery', () => {
     }
   })
 
-  it('is aggregated under the same type, with a tag', async () => {
+  it('serves aggregated discovery with the same content type and an ETag', async () => {
     for (const ask of [real, snapshot]) {
       const { headers, text } = await ask('/apis', discoveryForm)
       expect(headers['content-type']).toBe(discoveryForm)
@@ -307,8 +307,8 @@ it.concurrent.each([
     tableForm,
     'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1',
   ],
-  ['a table, in the old way', tableForm, 'watch=1&timeoutSeconds=1'],
-])('a watch of %s has the lines of the real server', async (_, form, query) => {
+  ['a table, without sendInitialEvents', tableForm, 'watch=1&timeoutSeconds=1'],
+])('a watch of %s sends the same events as the real server', async (_, form, query) => {
   const lines = async (ask: Ask, path: string) => {
     const answer = await ask(`${path}?${query}`, form)
     // Ignore bookmarks after the initial events, because their timing is arbitrary.
@@ -368,14 +368,14 @@ it.each([
 })
 
 it.each(['/apis/nothing.example/v1/things', '/nothing', '/apis/nothing.example'])(
-  '%s is no page of either',
+  'returns the same not-found response for %s',
   async path => {
     const [ours, theirs] = [await snapshot(path), await real(path)]
     expect([ours.status, ours.text]).toEqual([theirs.status, theirs.text])
   },
 )
 
-it('pages have the same lengths and counts', async () => {
+it('paginates with the same page sizes and remaining counts', async () => {
   for (const query of ['limit=2', 'limit=2&labelSelector=team', 'limit=100']) {
     const path = `/api/v1/namespaces/shop/services?${query}`
     const counts = async (ask: Ask) => {
@@ -389,7 +389,7 @@ it('pages have the same lengths and counts', async () => {
   }
 })
 
-it('selectors choose the same objects', async () => {
+it('selectors match the same objects', async () => {
   for (const query of [
     'labelSelector=team',
     'labelSelector=app.kubernetes.io/name in (web,cart)',

@@ -72,12 +72,12 @@ const run = (...command: string[]) => ({ ...shell, command })
 
 const failure = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
-    () => Promise.reject(new Error('it succeeded')),
+    () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
 describe('a shell', () => {
-  it('is the best there is, in the container that the pod names, and tells its exit code', async () => {
+  it('uses the best available shell in the default container and reports its exit code', async () => {
     const terminal = await terminals.open(shell)
     const opened = await terminal.when(({ phase }) => phase === 'open')
     expect(opened).toMatchObject({ container: 'second', isTty: true, canReopen: false })
@@ -97,7 +97,7 @@ describe('a shell', () => {
     expect((await terminals.list()).some(({ id }) => id === terminal.id)).toBe(false)
   })
 
-  it('learns the size of its terminal, at first and later', async () => {
+  it('receives the initial terminal size and later resizes', async () => {
     const terminal = await terminals.open(shell, { columns: 91, rows: 33 })
     // Sizes and input use separate streams, so the input can arrive first.
     const printSizeAfter = (old: string) =>
@@ -110,7 +110,7 @@ describe('a shell', () => {
     await terminal.close()
   })
 
-  it('keeps its output for who comes later, from any offset', async () => {
+  it('replays its output to later readers from any offset', async () => {
     const terminal = await terminals.open(run('sh', '-c', 'seq 1 1000; sleep 1000'))
     await terminal.says('1000\r\n')
     const late = terminals.readerOf(terminal.id, 2)
@@ -120,7 +120,7 @@ describe('a shell', () => {
   })
 })
 
-describe('what cannot be opened is told in words:', () => {
+describe('explains a failure to open', () => {
   it.each<{ what: string; target: object; shown: Partial<Terminal>; reason: string; words: RegExp }>([
     {
       what: 'no such pod',
@@ -137,14 +137,14 @@ describe('what cannot be opened is told in words:', () => {
       words: /Pod shop has no container third/,
     },
     {
-      what: 'a pod on no node',
+      what: 'an unscheduled Pod',
       target: { pod: 'pending' },
       shown: { phase: 'failed' },
       reason: 'ContainerNotRunning',
       words: /is not running yet.*Pending/,
     },
     {
-      what: 'a container that is over',
+      what: 'a terminated container',
       target: { pod: 'done' },
       shown: { phase: 'failed' },
       reason: 'ContainerNotRunning',
@@ -157,7 +157,7 @@ describe('what cannot be opened is told in words:', () => {
       reason: 'ContainerNotRunning',
       words: /is waiting: (ErrImagePull|ImagePullBackOff)/,
     },
-  ])('$what', async ({ target, shown, reason, words }) => {
+  ])('$title', async ({ target, shown, reason, words }) => {
     const terminal = await terminals.open({ ...shell, ...target })
     const over = await terminal.over()
     expect(over).toMatchObject(shown)
@@ -167,14 +167,14 @@ describe('what cannot be opened is told in words:', () => {
     await terminal.close()
   })
 
-  it('no such command: the exit code of whoever looked for it', async () => {
+  it('a missing command', async () => {
     const terminal = await terminals.open(run('no-such-command'))
     const { phase, exitCode, reason } = await terminal.over()
     expect(phase === 'ended' ? exitCode : reason?.reason).toEqual(phase === 'ended' ? 127 : 'CommandNotFound')
     await terminal.close()
   })
 
-  it('the sample cluster, in which nothing runs', async () => {
+  it('the sample cluster, which runs no containers', async () => {
     const { client } = product
     const sample = 'sample'
     await client.call('contexts.open', { context: sample })
@@ -191,7 +191,7 @@ describe('what cannot be opened is told in words:', () => {
   })
 })
 
-it('attaching takes the ends of the container’s own process', async () => {
+it("attaches to the stdin and stdout of the container's main process", async () => {
   const terminal = await terminals.open({
     kind: 'attach',
     namespace: 'terminals',
@@ -208,7 +208,7 @@ it('attaching takes the ends of the container’s own process', async () => {
   await terminal.close()
 })
 
-it('the input of a process is closed while its output goes on', async () => {
+it('keeps reading output after stdin is closed', async () => {
   const terminal = await terminals.open(run('sh', '-c', 'cat | wc -c; echo over'), { isTty: false })
   await terminal.type('x'.repeat(100_000))
   await terminal.endInput()
@@ -218,7 +218,7 @@ it('the input of a process is closed while its output goes on', async () => {
   await terminal.close()
 })
 
-it('what goes in comes out, byte for byte', { timeout: 300_000 + megabytes * 5000 }, async () => {
+it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, async () => {
   const terminal = await terminals.open(run('cat'), { isTty: false })
   const [sent, got] = [createHash('sha256'), createHash('sha256')]
   let received = 0
@@ -242,7 +242,7 @@ it('what goes in comes out, byte for byte', { timeout: 300_000 + megabytes * 500
   await terminal.close()
 })
 
-it('a process that nobody reads is not held up, and what is too old is said to be gone', async () => {
+it('does not block a process without a reader, and reports discarded output', async () => {
   const terminal = await terminals.open(run('sh', '-c', 'head -c 5000000 /dev/zero; echo end'), {
     isTty: false,
     isRead: false,
@@ -255,10 +255,10 @@ it('a process that nobody reads is not held up, and what is too old is said to b
   await terminal.close()
 })
 
-it('connections cut at random leave a clear state, and nothing else', {
+it('randomly dropped connections end in a defined state and leak nothing', {
   timeout: 300_000 + cuts * 3000,
 }, async () => {
-  console.log(`GATEHOUSE_STREAM_SEED=${seed} makes the same cuts`)
+  console.log(`GATEHOUSE_STREAM_SEED=${seed} reproduces this run`)
   const random = drawn(seed)
   const { client, app } = behindProxy
   const cutOff = async (): Promise<string> => {
@@ -307,7 +307,7 @@ it('connections cut at random leave a clear state, and nothing else', {
   expect(openFiles(app.pid)).toBeLessThan(before.files + cuts)
 })
 
-it('a connection that falls silent is noticed', async () => {
+it('detects a stalled connection', async () => {
   const through = terminalsOf(behindProxy.client, (await behindProxy.ready()).id)
   const terminal = await through.open(run('cat'))
   await terminal.when(({ phase }) => phase === 'open')
@@ -355,7 +355,7 @@ describe('debugging', () => {
       ])
     ).stdout
 
-  it('a container is added to a pod once the user agreed, and a terminal is in it', async () => {
+  it('adds an ephemeral container after confirmation and opens a terminal in it', async () => {
     const { id, result, object, summary, problem } = await plan(container)
     expect(problem).toBeUndefined()
     expect(summary).toMatch(/Adds ephemeral container debugger-\w{5} with image busybox to Pod shop/)
@@ -383,7 +383,7 @@ describe('debugging', () => {
     )
   })
 
-  it('a pod is created on a node once the user agreed, and removed on request', async () => {
+  it('creates a node debug Pod after confirmation and removes it on request', async () => {
     const before = await podNames()
     const { id, result, summary, problem } = await plan(node)
     expect(problem).toBeUndefined()
@@ -405,7 +405,7 @@ describe('debugging', () => {
     await terminal.close()
   })
 
-  it('a pod on a node outlives its terminal, and is listed until it is removed', async () => {
+  it('a node debug Pod outlives its terminal and is listed until it is removed', async () => {
     const list = product.client.open('terminals.list', {})
     const opened = await product.client.call('terminals.openDebug', { plan: (await plan(node)).id, ...size })
     const terminal = terminals.readerOf(opened.id)
@@ -426,7 +426,7 @@ describe('debugging', () => {
     list.close()
   })
 
-  it('an image that cannot be had ends the wait with the node’s own reason', async () => {
+  it("fails with the kubelet's reason if the image cannot be pulled", async () => {
     const { id } = await plan({ ...container, image: 'registry.invalid/x' })
     const opened = await product.client.call('terminals.openDebug', { plan: id, ...size })
     const terminal = terminals.readerOf(opened.id)
@@ -436,12 +436,12 @@ describe('debugging', () => {
     await terminal.close()
   })
 
-  it('what the server refuses is told before anything is written', async () => {
+  it('reports a server rejection before writing anything', async () => {
     const { problem, result } = await plan({ ...container, target: 'none' })
     expect([problem?.kind, result]).toEqual(['invalid', null])
   })
 
-  it('in a protected context nothing is opened, planned, written or removed', async () => {
+  it('a read-only context disconnects terminals and rejects new ones', async () => {
     const planned = await plan(node)
     const before = await podNames()
     const running = await terminals.open(shell)
@@ -465,7 +465,7 @@ describe('debugging', () => {
   })
 })
 
-it('a terminal ends with its context', async () => {
+it('disconnects a terminal when its context is closed', async () => {
   const terminal = await terminals.open(shell)
   await terminal.when(({ phase }) => phase === 'open')
   await product.client.call('contexts.close', { context })

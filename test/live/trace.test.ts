@@ -103,27 +103,27 @@ const deployment = {
 const requests: readonly (readonly [string, object, readonly string[], 'allowed' | 'denied'])[] = [
   ['a plain object passes', configMap('plain'), [], 'allowed'],
   ['a policy denies', configMap('denied', { forbidden: 'yes' }), [], 'denied'],
-  ['a message expression is the server’s', configMap('long-name-that-is-refused'), [], 'denied'],
+  ['a messageExpression matches the server', configMap('long-name-that-is-refused'), [], 'denied'],
   ['a policy warns', configMap('warned', { odd: 'yes' }), [], 'allowed'],
   ['a mutating policy labels', configMap('labelled', { label: 'me' }), [], 'allowed'],
   [
-    'an update is compared with what is stored',
+    'an update is compared with the stored object',
     configMap('stored', { a: '2' }),
     ['--operation', 'update'],
     'allowed',
   ],
   [
-    'a transition is refused',
+    'a transition is denied',
     configMap('stored', { a: '1', frozen: 'no' }),
     ['--operation', 'update'],
     'denied',
   ],
   ['a deletion passes', configMap('stored'), ['--operation', 'delete'], 'allowed'],
-  ['a deletion is refused', configMap('kept'), ['--operation', 'delete'], 'denied'],
-  ['a namespace that is not there', configMap('plain', {}, { namespace: 'absent' }), [], 'denied'],
-  ['a user without rights', configMap('plain'), ['--as', 'nobody'], 'denied'],
+  ['a deletion is denied', configMap('kept'), ['--operation', 'delete'], 'denied'],
+  ['a missing namespace', configMap('plain', {}, { namespace: 'absent' }), [], 'denied'],
+  ['a user without permissions', configMap('plain'), ['--as', 'nobody'], 'denied'],
   [
-    'an object that its schema refuses',
+    'an object that fails validation',
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -146,7 +146,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
   ],
   ['a deployment, with its defaults', deployment, [], 'allowed'],
   [
-    'a pod, with what plugins add',
+    'a Pod mutated by admission plugins',
     { ...podOf('small'), spec: { containers: [{ name: 'a', image: 'a:1' }] } },
     [],
     'allowed',
@@ -158,7 +158,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
     'denied',
   ],
   [
-    'the scale of what is there',
+    'scaling an existing object',
     {
       apiVersion: 'autoscaling/v1',
       kind: 'Scale',
@@ -169,7 +169,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
     'allowed',
   ],
   [
-    'a namespace that is never deleted',
+    'deleting the default namespace',
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default' } },
     ['--operation', 'delete'],
     'denied',
@@ -207,8 +207,8 @@ it('prediction and dry run agree', async () => {
 })
 
 it.each([
-  ['of what is there asks for patch', configMap('stored', { frozen: 'yes' }), 'allowed'],
-  ['of what is not there asks for create too', configMap('unstored'), 'denied'],
+  ['to an existing object requires patch', configMap('stored', { frozen: 'yes' }), 'allowed'],
+  ['of a new object also requires create', configMap('unstored'), 'denied'],
 ] as const)('an apply %s', async (_what, object, verdict) => {
   const file = join(cluster.dir, 'applied.json')
   await writeFile(file, JSON.stringify(object))
@@ -220,7 +220,7 @@ it.each([
   if (out.status !== null) expect(said.stderr).toContain(out.status.message)
 })
 
-it('what a webhook did is observed, and attributed', async () => {
+it('attributes observed changes and denials to webhooks', async () => {
   const target = configMap('hooked', { hook: 'yes' })
   const predicted = await trace(target)
   expect([predicted.code, predicted.out.verdict]).toEqual([3, 'unknown'])
@@ -252,13 +252,13 @@ it('what a webhook did is observed, and attributed', async () => {
   )
 })
 
-it('an assumption about webhooks decides what is unknown', async () => {
+it('--assume-webhooks resolves an unknown verdict', async () => {
   const target = configMap('hooked', { hook: 'yes' })
   expect((await trace(target, '--assume-webhooks', 'allow')).code).toBe(0)
   expect((await trace(target, '--assume-webhooks', 'deny')).code).toBe(1)
 })
 
-it('nothing was stored, and every request that webhooks saw was a dry run', async () => {
+it('stores nothing and sends webhooks only dry runs', async () => {
   const names = await cluster.kubectl(['get', 'cm', '-n', 'traced', '-o', 'name'])
   expect(names.stdout.trim().split('\n').sort()).toEqual([
     'configmap/kept',
@@ -270,7 +270,7 @@ it('nothing was stored, and every request that webhooks saw was a dry run', asyn
   expect(seen.filter(({ dryRun }) => dryRun !== true)).toEqual([])
 })
 
-it('a dry run goes through in the protocol, and a user that one may not act as is told', async () => {
+it('runs a dry run over IPC and reports a forbidden user', async () => {
   const question = (over: Partial<TraceQuestion> = {}): TraceQuestion => ({
     operation: 'CREATE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
@@ -291,7 +291,7 @@ it('a dry run goes through in the protocol, and a user that one may not act as i
   expect(other).toMatchObject({ allowed: false, code: 403, differences: [] })
 })
 
-it('a token is never asked for, and a deletion is a dry run by its body too', async () => {
+it('never requests a real token, and a dry-run deletion deletes nothing', async () => {
   const question = (over: Partial<TraceQuestion>): TraceQuestion => ({
     operation: 'DELETE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
@@ -327,7 +327,7 @@ it('a token is never asked for, and a deletion is a dry run by its body too', as
   await cluster.kubectl(['get', 'clusterrole', 'system:discovery'])
 })
 
-it('a trace follows the cluster', async () => {
+it('updates a trace when policies change', async () => {
   const question: TraceQuestion = {
     operation: 'CREATE',
     resource: { group: '', version: 'v1', resource: 'configmaps' },
@@ -352,7 +352,7 @@ it('a trace follows the cluster', async () => {
   await cluster.kubectl(['delete', 'validatingadmissionpolicies,validatingadmissionpolicybindings', 'late'])
 })
 
-it('an audit finds what policies say of the objects that are there, and a trial what a draft would', async () => {
+it('audits existing objects against stored and draft policies', async () => {
   const bound = await gatehouse(['audit', '--policy', 'kept', '-o', 'json', '--fail-on', 'error'])
   expect([bound.code, bound.stderr]).toEqual([0, ''])
   const draft = join(cluster.dir, 'draft.json')
@@ -392,7 +392,7 @@ it.each([
   },
   { args: ['trace', '-f', 'FILE', '--as-group', 'x'], code: 2, says: /--as/ },
   { args: ['audit', '-f', '/nowhere'], code: 2, says: /nowhere/ },
-])('$args ends with $code', async ({ args, code, says }) => {
+])('$args exits with code $code', async ({ args, code, says }) => {
   const file = join(cluster.dir, 'any.json')
   await writeFile(file, JSON.stringify(configMap('any')))
   const result = await gatehouse(args.map(arg => (arg === 'FILE' ? file : arg)))

@@ -156,7 +156,7 @@ async function writeTree(top: string): Promise<void> {
   await symlink('nothing', join(top, 'dangling'))
 }
 
-it('a tree goes into a container and comes back byte for byte, with its rights and links', async () => {
+it('round-trips a directory tree byte for byte, with permissions and links', async () => {
   await writeTree(here('tree'))
   const sent = await copied('toContainer', { source: here('tree'), destination: there('tree') })
   expectEqual(here('tree'), there('tree'))
@@ -170,7 +170,7 @@ it('a tree goes into a container and comes back byte for byte, with its rights a
   expect(readdirSync(join(folder, 'there'))).toEqual(['tree'])
 })
 
-it('a folder of a container is listed, whatever its names', async () => {
+it('lists a container directory with unusual file names', async () => {
   const found = await product.client.call('transfers.folder', { ...place(), path: there('tree/') })
   expect(found.files.map(({ name }) => name).sort()).toEqual(readdirSync(here('tree')).sort())
   const byName = new Map(found.files.map(file => [file.name, file]))
@@ -183,7 +183,7 @@ it('a folder of a container is listed, whatever its names', async () => {
   expect(wrong).toMatchObject({ kind: 'gone', message: expect.stringContaining('The folder does not exist') })
 })
 
-it('a file goes into a folder under its own name, and over another only when allowed', async () => {
+it('copies a file into a directory and overwrites only when allowed', async () => {
   await writeFile(here('note'), 'new')
   await writeFile(there('note'), 'old')
   const wish = { source: here('note'), destination: join(folder, 'there') }
@@ -201,7 +201,7 @@ it('a file goes into a folder under its own name, and over another only when all
   expect(await readFile(here('note'), 'utf8')).toBe('new')
 })
 
-it('a folder fills one that is there, and what else is in it stays', async () => {
+it('merges a directory into an existing one', async () => {
   for (const [top, at] of [
     [here('set'), 'toContainer'],
     [there('set'), 'fromContainer'],
@@ -220,7 +220,7 @@ it('a folder fills one that is there, and what else is in it stays', async () =>
   }
 })
 
-it('links out of the destination and pipes are refused by name, and the rest is copied', async () => {
+it('skips and reports pipes and links that escape the destination, and copies the rest', async () => {
   await mkdir(there('odd'))
   await symlink('/etc/passwd', there('odd/passwd'))
   await symlink('../../here', there('odd/up'))
@@ -272,7 +272,7 @@ const nothingIsLeft = async (): Promise<void> => {
 }
 
 it.each(['fromContainer', 'toContainer'] as const)(
-  '%s: cancelled midway, nothing is left on either side',
+  '%s: canceling leaves no partial files on either side',
   async way => {
     const id = await midway(way)
     await product.client.call('transfers.cancel', { id })
@@ -281,7 +281,7 @@ it.each(['fromContainer', 'toContainer'] as const)(
   },
 )
 
-it('what a container does not take waits on the disk, not in memory', async () => {
+it('applies backpressure when the container stops reading', async () => {
   const id = await midway('toContainer')
   const seen: number[] = []
   await eventually(() => {
@@ -300,7 +300,7 @@ it('what a container does not take waits on the disk, not in memory', async () =
 const cuts = 3
 
 it.each(['fromContainer', 'toContainer'] as const)(
-  '%s: cut midway, it fails with the reason and leaves nothing',
+  '%s: a lost connection fails the transfer and leaves no partial files',
   async way => {
     const files = () => openFiles(product.app.pid)
     const before = files()
@@ -325,7 +325,7 @@ it.each(['fromContainer', 'toContainer'] as const)(
   },
 )
 
-it('without tar single files go both ways, and a folder says what is missing', async () => {
+it('without tar, copies single files and reports an error for directories', async () => {
   await writeFile(here('single'), Buffer.alloc(700_000, 'x'), { mode: 0o755 })
   const bare = { container: 'bare' }
   await copied('toContainer', { source: here('single'), destination: there('single one') }, bare)
@@ -343,7 +343,7 @@ it('without tar single files go both ways, and a folder says what is missing', a
   expect(found.files.map(({ name }) => name).sort()).toEqual(readdirSync(here('tree')).sort())
 })
 
-it('nothing is written over settings or kubeconfigs, whatever is allowed', async () => {
+it('never overwrites settings or kubeconfigs', async () => {
   for (const destination of ['~/config/gatehouse/settings.json', '~/.kube/config', proxy.kubeconfig]) {
     await mkdir(join(product.app.dataFolder, '.kube'), { recursive: true })
     const wish = { source: there('note'), destination }
@@ -353,7 +353,7 @@ it('nothing is written over settings or kubeconfigs, whatever is allowed', async
   }
 })
 
-it('a copy ends with its context, and says so', async () => {
+it('cancels a transfer when its context is closed', async () => {
   const id = await midway('fromContainer')
   await product.client.call('contexts.close', { context })
   const transfer = await ended(id)
@@ -363,7 +363,7 @@ it('a copy ends with its context, and says so', async () => {
   await product.ready()
 })
 
-it('the sample cluster and protected contexts refuse in words', async () => {
+it('rejects transfers in the sample cluster and in read-only contexts', async () => {
   await product.client.call('contexts.open', { context: 'sample' })
   const sample = { ...place(), context: 'sample', path: '/' }
   expect(await failureOf(product.client.call('transfers.folder', sample))).toMatchObject({

@@ -34,7 +34,7 @@ async function output(...args: readonly string[]): Promise<string> {
 
 const opened = () => product.client.open('usage.cluster', { context })
 
-it('a server without metrics is said to have none, and sums are as kubectl describes the nodes', async () => {
+it('reports missing metrics, and node totals match kubectl describe', async () => {
   const stream = opened()
   const usage = await stream.until(value => value.metrics.state === 'absent' && hasScheduledPods(value))
   const nodes = (await output('get', 'nodes', '-o', 'name')).trim().split('\n')
@@ -51,7 +51,7 @@ it('a server without metrics is said to have none, and sums are as kubectl descr
   figure('usage.allocated', `${same}/${nodes.length}`, 'nodes', 'all')
 })
 
-it('figures of use are those of kubectl top, and a list is ordered by them', async () => {
+it('usage matches kubectl top, and lists sort by it', async () => {
   await serveMetrics(cluster)
   // Discovery lists a CRD some time after the CRD is Established.
   await expect
@@ -120,7 +120,7 @@ async function ordered(): Promise<void> {
   view.close()
 }
 
-it('a row on screen has its use, request, limit and history, and no other is sent', async () => {
+it('sends usage, requests, limits and history only for visible rows', async () => {
   const rows = product.client.open('usage.rows', { context, kind: 'pods', namespaces: ['shop'], rows: [] })
   await rows.until(({ metrics }) => metrics.state === 'live')
   rows.update({ rows: ['shop/plain', 'shop/none'] })
@@ -131,7 +131,7 @@ it('a row on screen has its use, request, limit and history, and no other is sen
   rows.close()
 })
 
-it('who may not read metrics is told so, with requests and limits all the same', async () => {
+it('reports forbidden metrics and still shows requests and limits', async () => {
   await cluster.apply(viewerRights)
   const viewer = await startProduct({ kubeconfig: cluster.userKubeconfig('viewer') })
   try {
@@ -149,10 +149,10 @@ it('who may not read metrics is told so, with requests and limits all the same',
   }
 })
 
-it('a Prometheus behind the server is asked once the user agreed, for values alone, and never in a protected context', async ({
+it('sends Prometheus only range queries, only after consent, and never in a read-only context', async ({
   skip,
 }) => {
-  skip(cluster.webhook.serviceAddress === '', 'left out: this machine has no address besides loopback')
+  skip(cluster.webhook.serviceAddress === '', 'this machine has only a loopback address')
   prometheus = await startPrometheus(cluster, { main: 0.25 })
   const { client } = product
   const history = () =>
@@ -181,7 +181,7 @@ it('a Prometheus behind the server is asked once the user agreed, for values alo
   state.close()
 })
 
-it('events of the cluster come in groups, and those of an object one by one', async () => {
+it("groups cluster events and lists an object's events individually", async () => {
   const groups = product.client.open('events.groups', {
     context,
     filter: { types: [], reasons: ['Scheduled'], kinds: [], namespaces: ['shop'], text: '' },

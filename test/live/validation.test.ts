@@ -166,7 +166,7 @@ it.each([
   [422, withRule({ type: 'integer' }, 'self > 0', { message: 'a\nb' })],
   [422, withRule({ type: 'integer' }, 'self.size > 0')],
   [422, withRule({ type: 'integer' }, ' ')],
-])('answers %i for a CRD with the schema %j', async (expected, spec) => {
+])('returns %i for a CRD with the schema %j', async (expected, spec) => {
   const definition = parse(read('invalid/definition-rule-cost.yaml'))
   definition.spec.versions[0].schema.openAPIV3Schema.properties.spec = spec
   const { code, message, trace } = await comparer.compare(definition, '', null)
@@ -221,7 +221,7 @@ async function expectAgreement(
 }
 
 it(
-  'predicts the rejections of random one-field mistakes',
+  'predicts the rejections of random single-field mutations',
   () => expectAgreement('validation', manifests, true),
   900_000,
 )
@@ -249,7 +249,7 @@ it('denies no valid object of the sample cluster', async () => {
 })
 
 it.skipIf(!hasCorpus)(
-  'denies no valid manifest of the corpus, and predicts mistakes in them',
+  'denies no valid corpus manifest, and predicts the rejections of their mutations',
   async () => {
     const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQuestions())
     const kinds = new Set(manifests.map(({ kind }) => kind))

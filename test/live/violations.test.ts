@@ -202,7 +202,7 @@ it('watches nothing without the CRDs, and picks up reports when they are install
   view.close()
 })
 
-it('goes past the cap of a constraint with an audit', async () => {
+it("an audit finds violations beyond a constraint's status limit", async () => {
   const audit = app.engine.handlers['admission.audit']({ context: app.context }, () => undefined)
   const view = openView(app)
   const { engines } = await until(audit, ({ state }) => state === 'done')

@@ -112,7 +112,7 @@ async function testedProblems(): Promise<string> {
   return (await runCli(['problems', '--test-webhooks', '--kubeconfig', kubeconfig], { home: dir })).stdout
 }
 
-it('follows a wrong CA through its repair, with and without metrics', async () => {
+it('tracks the status before and after a wrong CA is fixed, with and without metrics', async () => {
   const statusFor = (user: string): ((expected: RegExp) => Promise<unknown>) => {
     const { client, context } = sessionOf(user)
     const stream = client.open('admission.findings', { context })
@@ -150,7 +150,7 @@ it.each([
   ['viewer', 'open', /^unknown .*failurePolicy Ignore/],
   ['admin', 'ignored', /^passed/],
   ['admin', 'open', /^failed/],
-])('tests as %s the webhook %s', async (user, name, expected) => {
+])('user %s tests webhook %s', async (user, name, expected) => {
   const { outcome, request, message } = await runTest(user, name)
   expect(`${outcome} ${request} ${message}`).toMatch(expected)
 })

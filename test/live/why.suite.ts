@@ -76,7 +76,7 @@ it.each([
   ['oversized input', 'x'.repeat(70_000), 2, 'longer than'],
   ['other text', 'pod/a created', 3, 'not recognized'],
   ['a missing webhook', 'admission webhook "gone" denied the request', 3, 'was not found'],
-])('has no answer for %s', async (_, input, code, message) => {
+])('reports no cause for %s', async (_, input, code, message) => {
   const result = await runCli(['why', `--kubeconfig=${sharedCluster().kubeconfig}`], { home: home(), input })
   expect(result).toMatchObject({ code, stderr: expect.stringContaining(message) })
 })

@@ -54,7 +54,7 @@ ${replicas === null ? '' : `  replicas: ${replicas}\n`}  selector:
           image: ${image}
 ${extra}`
 
-it('a text of many documents goes in the order in which they need each other', async () => {
+it('applies multiple documents in dependency order', async () => {
   const text = `apiVersion: example.com/v1
 kind: Widget
 metadata: { name: one, namespace: planned }
@@ -105,7 +105,7 @@ metadata: { name: g }
   expect(again.canSend).toBe(false)
 })
 
-it('fields of other managers are conflicts: taken, left, or not managed any more', async () => {
+it('reports field manager conflicts, and can take, leave or release a field', async () => {
   await cluster.apply(deployment('contested', 'nginx:1', 2))
   const text = deployment('contested', 'nginx:2', 3, '          ports: [{ containerPort: 80 }]\n')
   const [conflicted] = (await app.plan(text)).steps
@@ -144,7 +144,7 @@ it('fields of other managers are conflicts: taken, left, or not managed any more
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
 })
 
-it('a value that nobody was shown is never overwritten, whatever may be taken; other changes are no obstacle', async () => {
+it('never overwrites a value that changed after the review, but tolerates unrelated changes', async () => {
   await cluster.apply(deployment('watched', 'nginx:1', 2))
   const taken = deployment('watched', 'nginx:1', 3)
   const patch = (text: string) =>
@@ -164,7 +164,7 @@ it('a value that nobody was shown is never overwritten, whatever may be taken; o
   expect([object.spec, object.metadata.labels]).toMatchObject([{ replicas: 3 }, { other: 'writer' }])
 })
 
-it('an edited object applies what was edited, and what was dropped goes, whoever managed it', async () => {
+it('applies only the edited fields, and removes deleted fields regardless of their manager', async () => {
   await cluster.apply(`${configMap('edited', { a: '1', b: '2', c: '3' })}`)
   const { handlers } = app.engine
   const { id } = await handlers['writes.openDraft'](
@@ -197,7 +197,7 @@ it('an edited object applies what was edited, and what was dropped goes, whoever
   })
 })
 
-it('what kubectl applied on the client side is taken over, so that dropped fields are dropped', async () => {
+it('migrates client-side apply ownership, so that omitted fields are removed', async () => {
   const before = configMap('migrated', { kept: '1', dropped: '2' })
   await cluster.kubectl(['apply', '-f', '-'], { input: before })
   const plan = await app.plan(configMap('migrated', { kept: '3' }))
@@ -217,7 +217,7 @@ it('what kubectl applied on the client side is taken over, so that dropped field
   )
 })
 
-it('fields that cannot be changed are named, with what they are and would be', async () => {
+it('reports immutable fields with their old and new values', async () => {
   await app.write(deployment('fixed', 'nginx:1', 1))
   const text = deployment('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
   const [step] = (await app.plan(text)).steps
@@ -227,7 +227,7 @@ it('fields that cannot be changed are named, with what they are and would be', a
   expect(step?.problem?.message).toMatch(/Cannot change immutable fields: spec.selector/)
 })
 
-it('whole numbers of 64 bits keep every digit through edit, replace and undo, as values and as keys', async () => {
+it('preserves int64 precision in values and keys through edit, replace and undo', async () => {
   await app.write(`apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: { name: counters.example.com }
@@ -272,7 +272,7 @@ spec:
   view.close()
 })
 
-it('create, replace and the three patches are asked about and sent', async () => {
+it('plans and sends create, replace and all three patch types', async () => {
   const created = await app.write(configMap('methods', { a: '1' }), { method: { type: 'create' } })
   expect(created.phase).toBe('done')
   const twice = await app.plan(configMap('methods', { a: '1' }), { method: { type: 'create' } })
@@ -298,12 +298,12 @@ it('create, replace and the three patches are asked about and sent', async () =>
   expect((await app.get(ref(configMaps, 'methods'))).data).toEqual({ b: '2', c: '3', d: '5' })
 })
 
-it('a write is undone from the journal, later changes of others stay, and nothing of a Secret is kept', async () => {
+it('undoes a write from history, keeps later changes and stores no Secret data on disk', async () => {
   const { handlers } = app.engine
   const last = async () => {
     const asked = { search: '', context: app.context, from: 0, count: 1 }
     const [entry] = (await handlers['writes.journal'](asked, never)).entries
-    if (entry === undefined) throw new Error('the journal is empty')
+    if (entry === undefined) throw new Error('the history is empty')
     return entry
   }
   const undo = async () => {
@@ -360,7 +360,7 @@ it('a write is undone from the journal, later changes of others stay, and nothin
   }
 })
 
-it('protected contexts are planned for and never written to; a name is typed where the settings ask for it', async () => {
+it('plans but never writes in a read-only context, and enforces typed confirmation', async () => {
   const { handlers } = app.engine
   const text = configMap('guarded', { a: '1' })
   await handlers['settings.change']({ confirmTyping: ['*'] }, never)
@@ -379,7 +379,7 @@ it('protected contexts are planned for and never written to; a name is typed whe
   await expect(app.get(ref(configMaps, 'guarded'))).rejects.toMatchObject({ body: { kind: 'gone' } })
 })
 
-it('what a policy makes of an object is told by its name, and what the server fills in as its default', async () => {
+it('attributes changes to a named policy or to defaulting', async () => {
   await cluster.apply(`apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: { name: team-label }

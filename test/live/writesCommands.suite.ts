@@ -25,7 +25,7 @@ const gatehouse = (args: readonly string[], input: string | Buffer = '') =>
 const configMap = (name: string, value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata: { a: "${value}" }\n`
 
-it('diff tells what would change and by its exit code whether, apply asks the server or writes', async () => {
+it('diff prints changes and signals them by exit code, and apply performs a dry run or a write', async () => {
   const folder = join(home, 'manifests')
   await mkdir(join(folder, 'deeper'), { recursive: true })
   await writeFile(join(folder, 'one.yaml'), configMap('one', '1'))

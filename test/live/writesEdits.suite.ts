@@ -88,7 +88,7 @@ async function editedAtRandom(
   return { method: plan.steps[0]?.method ?? '', faults: faults.map(fault => ({ index, ...fault })) }
 }
 
-it('whoever manages its fields, an edited object is stored as its text says and its review showed', {
+it('stores an edited object as written and as previewed, regardless of field ownership', {
   timeout: 300_000 + count * 1000,
 }, async () => {
   const edits: Awaited<ReturnType<typeof editedAtRandom>>[] = []
@@ -101,7 +101,7 @@ it('whoever manages its fields, an edited object is stored as its text says and 
     expect(edits.filter(({ method }) => method === way).length, way).toBeGreaterThan(count / 4)
 })
 
-it('a decision is of one field of one object, whatever its key holds', async () => {
+it('a conflict resolution applies to one field of one object, even if the key contains dots', async () => {
   const path = ['data', 'app.example.com']
   const both = (value: string) =>
     textOf(...['left', 'taken'].map(name => core('ConfigMap', name, { data: { 'app.example.com': value } })))
@@ -111,7 +111,7 @@ it('a decision is of one field of one object, whatever its key holds', async () 
   expect((await app.get(ref('taken'))).data).toEqual({ 'app.example.com': 'mine' })
 })
 
-it('in one edit a field is left, one is not managed any more, and one is dropped', async () => {
+it('leaves, releases and removes different fields in one edit', async () => {
   await app.write(textOf(core('ConfigMap', 'three', { data: { a: '1', b: '1', c: '1' } })), by('other'))
   await app.write(textOf(core('ConfigMap', 'three', { data: { b: '1' } })))
   const at = (key: string) => [{ ref: ref('three'), path: ['data', key] }]
@@ -130,7 +130,7 @@ it('in one edit a field is left, one is not managed any more, and one is dropped
   ])
 })
 
-it('an edit of what was deleted after its review makes no new object of its few fields', async () => {
+it('does not recreate an object that was deleted after the review', async () => {
   await app.write(textOf(core('ConfigMap', 'gone', { data: { a: '1' } })), by('other'))
   const draft = await draftOf(ref('gone'))
   const plan = await app.plan(textOf(core('ConfigMap', 'gone', { data: { a: '1', b: '2' } })), { draft })
@@ -139,7 +139,7 @@ it('an edit of what was deleted after its review makes no new object of its few 
   await expect(app.get(ref('gone'))).rejects.toThrow()
 })
 
-it('while one field is undecided the others go on being merged, and nothing can be sent', async () => {
+it('keeps merging other fields and blocks sending while a conflict is unresolved', async () => {
   const { handlers } = app.engine
   const busy = (both: string, tick: string) =>
     textOf(core('ConfigMap', 'busy', { data: { both, tick } }, { namespace: 'default' }))
@@ -160,14 +160,14 @@ it.each([
   ['merge', 'metadata: { labels: { a: null, b: new } }'],
   ['strategic', 'metadata: { labels: { a: null, b: new } }'],
   ['json', '[{ op: remove, path: /metadata/labels/a }, { op: add, path: /metadata/labels/b, value: new }]'],
-] as const)('a %s patch removes a label, and what it changes is told as mine', async (form, text) => {
+] as const)('a %s patch removes a label, and its changes are attributed to the user', async (form, text) => {
   await app.write(textOf(core('ConfigMap', form, {}, { labels: { a: 'old', b: 'old' } })))
   const plan = await app.plan(text, { draft: await draftOf(ref(form)), method: { type: 'patch', form } })
   expect(plan.steps[0]?.result?.metadata.labels).toEqual({ b: 'new' })
   expect(causesOf(plan)).toEqual({ 'metadata.labels.a': 'your change', 'metadata.labels.b': 'your change' })
 })
 
-it('a document that cannot be sent stops no other, is never sent, and what is typed after sending stays', async () => {
+it('skips invalid documents without blocking others, and keeps text typed after sending', async () => {
   const wrong = [
     core('ConfigMap', 'a/b'),
     core('ConfigMap', 'x', {}, { namespace: '..' }),
@@ -185,7 +185,7 @@ it('a document that cannot be sent stops no other, is never sent, and what is ty
   expect(app.draftOf(id).text).toContain('# more')
 })
 
-it('an edit removes nothing that a colleague applied since; tried again it keeps that, is sent once, and ends its draft', async () => {
+it('a retried edit keeps a concurrent change, is sent only once and discards its draft', async () => {
   const shared = (data: object) => textOf(core('ConfigMap', 'shared', { data }))
   await app.write(shared({ a: 'old' }))
   const draft = await draftOf(ref('shared'))
@@ -198,10 +198,10 @@ it('an edit removes nothing that a colleague applied since; tried again it keeps
   await expect(app.send(other)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
   await app.over(sending)
   expect((await app.get(ref('shared'))).data).toEqual({ a: 'mine', c: 'theirs' })
-  await eventually('the draft is over', async () => (await draftOf(ref('shared'))) !== draft)
+  await eventually('the draft is discarded', async () => (await draftOf(ref('shared'))) !== draft)
 })
 
-it('a text that was corrected is not tried again as it was', async () => {
+it('rejects a retry after the draft has changed', async () => {
   const text = textOf(core('ConfigMap', 'Wrong Name'))
   const id = await draftOf(null, text)
   const run = await sent(await app.plan(text, { draft: id }))
@@ -209,7 +209,7 @@ it('a text that was corrected is not tried again as it was', async () => {
   await expect(retryOf(run)).rejects.toMatchObject({ body: { reason: 'DraftChanged' } })
 })
 
-it('an edit under another name says that nothing is renamed, also when it is tried again', async () => {
+it('warns that objects cannot be renamed, including on retry', async () => {
   await app.write(textOf(core('ConfigMap', 'named')))
   const plan = await app.plan(textOf(core('ConfigMap', 'Other Name')), { draft: await draftOf(ref('named')) })
   for (const { consequences } of [plan, await retryOf(await sent(plan))])
@@ -230,7 +230,7 @@ const hook = (name: string, path: string, labels: object) => ({
   ],
 })
 
-it('what a webhook makes is told by its name, and never as a default', async () => {
+it("attributes a webhook's changes to the webhook instead of defaulting", async () => {
   const labels = { hooked: 'yes' }
   const patch = [
     { op: 'add', path: '/metadata/labels/stamp', value: 'seen' },
@@ -255,7 +255,7 @@ it('what a webhook makes is told by its name, and never as a default', async () 
   })
 })
 
-it('a webhook comes after all that it would refuse, a pod after its account; all of it is undone as one', async () => {
+it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse order', async () => {
   const labels = { guarded: 'yes' }
   await cluster.webhook.answer('/closed', { allowed: false })
   const spec = { serviceAccountName: 'runner', containers: [{ name: 'c', image: 'c' }] }
@@ -281,7 +281,7 @@ it('a webhook comes after all that it would refuse, a pod after its account; all
   expect((await sent(undo)).phase).toBe('done')
 })
 
-it('an undo leaves alone another object of the same name, and finds one that the server named', async () => {
+it('undo skips a recreated object and supports generated names', async () => {
   const version = (a: string) => textOf(core('ConfigMap', 'reborn', { data: { a } }))
   await app.write(version('1'))
   const run = await app.write(version('2'))
@@ -299,7 +299,7 @@ spec: { suspend: true, template: { spec: { restartPolicy: Never, containers: [{ 
   expect(phasesOf(await sent(await undoOf(deleted)))).toEqual(['done'])
 })
 
-it('an undo takes the first label back and leaves the second, which is anotherâ€™s', async () => {
+it('undo removes the added label and keeps one that another manager added', async () => {
   await app.write(textOf(core('ConfigMap', 'shared')))
   const run = await app.write(textOf(core('ConfigMap', 'shared', {}, { labels: { mine: 'a' } })))
   await app.write(textOf(core('ConfigMap', 'shared', {}, { labels: { theirs: 'b' } })), by('other'))
@@ -307,7 +307,7 @@ it('an undo takes the first label back and leaves the second, which is anotherâ€
   expect((await app.get(ref('shared'))).metadata.labels).toEqual({ theirs: 'b' })
 })
 
-it('what is taken as a whole is not taken with a part that came after the review', async () => {
+it('does not overwrite an atomic field that gained a key after the review', async () => {
   const service = (selector: object) =>
     textOf(core('Service', 'whole', { spec: { selector, ports: [{ port: 80 }] } }))
   await app.write(service({ a: '1' }), by('other'))
@@ -316,13 +316,13 @@ it('what is taken as a whole is not taken with a part that came after the review
   expect((await sent(plan)).steps[0]?.error?.message).toContain('spec.selector.b')
 })
 
-it('a fault of its own is told of a pod beforehand, though its account is still to come', async () => {
+it("reports a Pod's own errors even if its ServiceAccount does not exist yet", async () => {
   const pod = core('Pod', 'misspelt', { spec: { serviceAccountName: 'later', contianers: [] } })
   const { steps } = await app.plan(textOf(pod, core('ServiceAccount', 'later')))
   expect(steps[1]?.problem?.message).toContain('contianers')
 })
 
-it('the draft of an object that refers to a Secret is on disk until a Secret is typed into it', async () => {
+it('saves a draft to disk unless it contains a Secret', async () => {
   await app.write(textOf(core('ConfigMap', 'refers', { data: { kind: 'Secret' } })))
   const id = await draftOf(ref('refers'))
   const { text } = app.draftOf(id)

@@ -53,7 +53,7 @@ export async function startWriting(kubeconfig: string, keptHome?: string): Promi
     const stream = handlers['writes.run']({ id }, () => undefined)
     const run = stream.take()
     stream.close()
-    if (run === undefined) throw new Error('the run tells nothing')
+    if (run === undefined) throw new Error('the run has no state')
     return run
   }
   const over = async (id: string): Promise<Run> => {
@@ -67,7 +67,7 @@ export async function startWriting(kubeconfig: string, keptHome?: string): Promi
       const stream = handlers['writes.draft']({ id }, () => undefined)
       const draft = stream.take()
       stream.close()
-      if (draft === undefined) throw new Error('the draft tells nothing')
+      if (draft === undefined) throw new Error('the draft has no state')
       return draft
     },
     get: ref => api.get(ref),

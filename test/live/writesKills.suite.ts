@@ -42,9 +42,9 @@ interface End {
 function endsOf(count: number, random: () => number): readonly End[] {
   return Array.from({ length: count }, (_, index) => {
     const key = 1 + Math.floor(random() * 40)
-    const places = ['planned', 'sent', `typed ${key}`, `saved ${key}`, 'on the way', `typed ${key}`]
+    const places = ['planned', 'sent', `typed ${key}`, `saved ${key}`, 'in flight', `typed ${key}`]
     const after = places[index % places.length] ?? 'sent'
-    return { after, millis: Math.floor(random() * 12), isOnTheWay: after === 'on the way' }
+    return { after, millis: Math.floor(random() * 12), isOnTheWay: after === 'in flight' }
   })
 }
 
@@ -63,7 +63,7 @@ async function killed(
   )
   const ended = new Promise(resolve => victim.once('close', resolve))
   if (end.isOnTheWay) thief.holdNext(name, () => victim.kill('SIGKILL'))
-  if (victim.stdout === null) throw new Error('nothing to hear')
+  if (victim.stdout === null) throw new Error('the child process has no stdout')
   createInterface({ input: victim.stdout }).on('line', line => {
     said.push(line)
     if (line === end.after) setTimeout(() => victim.kill('SIGKILL'), end.millis)
@@ -90,7 +90,7 @@ async function faultOf(thief: AnswerThief, end: End, index: number): Promise<str
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name}, namespace: default }\ndata: { typed: "0" }\n`,
     )
     const { saved, typed, said } = await killed(thief, home, name, end)
-    if (said.length === 0) return 'it said nothing'
+    if (said.length === 0) return 'the process printed nothing'
     const app = await startWriting(thief.kubeconfig, home)
     try {
       const [draft] = await eventuallyDrafts(app, said.includes('over'))
@@ -102,16 +102,16 @@ async function faultOf(thief: AnswerThief, end: End, index: number): Promise<str
         { search: name, context: '', from: 0, count: 1 },
         new AbortController().signal,
       )
-      if (stored !== '0' && journal.total !== 1) return 'it was written and the journal does not say so'
+      if (stored !== '0' && journal.total !== 1) return 'the write is missing from the history'
       if (draft === undefined) return stored.length === 40 ? '' : 'the draft is gone and was not written'
       const kept = /typed: "?(x*|0)"?/.exec(app.draftOf(draft.id).text)?.[1] ?? ''
       const length = kept === '0' ? 0 : kept.length
       if (length < saved || length > typed) return `${length} characters are kept of ${saved} that were saved`
-      if (draft.state === 'open') return stored === '0' ? '' : 'it was written and the draft does not say so'
-      await eventually('the outcome is told', () => (draftsOf(app)[0]?.outcome ?? '') !== '')
+      if (draft.state === 'open') return stored === '0' ? '' : 'the draft is still open after the write'
+      await eventually('the outcome is reported', () => (draftsOf(app)[0]?.outcome ?? '') !== '')
       const isWritten = stored.length === 40
       const outcome = draftsOf(app)[0]?.outcome ?? ''
-      return /was not applied/.test(outcome) === isWritten ? `told “${outcome}”, stored ${stored}` : ''
+      return /was not applied/.test(outcome) === isWritten ? `reported “${outcome}”, stored ${stored}` : ''
     } finally {
       await app.stop()
     }
@@ -127,7 +127,7 @@ async function eventuallyDrafts(app: WritingEngine, mayBeNone: boolean): Promise
   return draftsOf(app)
 }
 
-it('what was saved is there after a kill at any moment, and what was sent is told truthfully', async () => {
+it('recovers saved drafts and reports the correct write outcome after a kill at any point', async () => {
   const count = Number(process.env.GATEHOUSE_KILLS ?? (isSoak ? 12 : 5))
   const ends = endsOf(count, drawn(20261201))
   const faults: string[] = []

@@ -33,7 +33,7 @@ it('applies many documents with progress, and resumes after a cancellation', asy
   expect(plan.steps).toHaveLength(count)
   const id = await app.send(plan)
   const seen = new Set<number>()
-  await eventually('a part is done', () => {
+  await eventually('some documents are applied', () => {
     seen.add(app.runOf(id).counts.done)
     return app.runOf(id).counts.done >= count / 10
   })

@@ -52,7 +52,7 @@ function writer(name: string): { stop(): Promise<number> } {
   }
 }
 
-it('an object that another one changes all the time is edited and saved without a loss', async () => {
+it('saves an edit to a constantly changing object without losing data', async () => {
   const rounds = isSoak ? 20 : 2
   let whole = 0
   const { handlers } = app.engine
@@ -79,7 +79,7 @@ it('an object that another one changes all the time is edited and saved without 
       })
       // The other writer continues during the review. The plan must succeed without a manual retry.
       await eventually(
-        'the other one wrote since',
+        'the other writer has changed the object',
         async () =>
           (await other.get(ref(name))).metadata.resourceVersion !==
           plan.steps[0]?.live?.metadata.resourceVersion,
@@ -91,14 +91,14 @@ it('an object that another one changes all the time is edited and saved without 
       const isWhole =
         isMapping(data) && data.mine === `edited ${round}` && data.theirs === `${count}` && data.kept === '1'
       if (isWhole) whole++
-      else console.log('lost something:', data, 'of the writer', count)
+      else console.log('lost data:', data, 'writer count:', count)
     }
   }
   figure('writes.races', `${whole}/${rounds}`, 'runs', 'all')
   expect(whole).toBe(rounds)
 })
 
-it('an apply gets through where the object changes faster than a request travels', async () => {
+it('applies even if the object changes more often than the request latency', async () => {
   await using proxy = await startProxy(cluster)
   const far = await startWriting(proxy.kubeconfig)
   await other.write(configMap('far', '  mine: "0"\n'))
@@ -123,7 +123,7 @@ it('plans an ownership change while a burst of updates makes its dry runs confli
   expect(run).toMatchObject({ phase: 'done', steps: [{ phase: 'done' }, { phase: 'done' }] })
 })
 
-it('a connection cut between sending and the answer: the outcome is found out, and nothing is written twice', async () => {
+it('determines the outcome after a lost response and never writes twice', async () => {
   const thief = await startThief(cluster)
   const behind = await startWriting(thief.kubeconfig)
   let right = 0
@@ -165,7 +165,7 @@ it('a connection cut between sending and the answer: the outcome is found out, a
     thief.stealNext('/configmaps?')
     const named = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { generateName: made- }\n'
     const generated = await send(named, { method: { type: 'create' } })
-    check('made-up name', generated.phase, generated.note, generated.phase === 'unknown')
+    check('generated name', generated.phase, generated.note, generated.phase === 'unknown')
     const undone = async (): Promise<void> => {
       const { handlers } = behind.engine
       const { entries } = await handlers['writes.journal'](
@@ -191,6 +191,6 @@ it('a connection cut between sending and the answer: the outcome is found out, a
     await behind.stop()
     thief.stop()
   }
-  figure('writes.cut', `${right}/${asked}`, 'outcomes told truthfully', 'all')
+  figure('writes.cut', `${right}/${asked}`, 'outcomes reported correctly', 'all')
   expect(right).toBe(asked)
 })

@@ -20,7 +20,7 @@ const { values } = parseArgs({
 const wanted = Number(values.requests)
 const firstSeed = Number(values.seed)
 if (!(wanted > 0) || !Number.isSafeInteger(firstSeed)) {
-  console.error('--requests takes a number above 0, --seed a whole number.')
+  console.error('--requests must be positive and --seed must be an integer.')
   process.exit(2)
 }
 

@@ -35,18 +35,18 @@ function faultsOf(random: () => number): readonly NamedFault[] {
   const [silence, sleep] = [1000 + random() * 15_000, 1000 + random() * 8000]
   return [
     ['cut', ({ proxy }) => proxy.cut()],
-    ['silence', ({ proxy }) => during(silence, proxy.stall, proxy.resume)],
+    ['stall', ({ proxy }) => during(silence, proxy.stall, proxy.resume)],
     ['sleep', ({ pid }) => during(sleep, signal(pid, 'SIGSTOP'), signal(pid, 'SIGCONT'))],
     ['cut watches', put({ ...watches, action: 'cut' })],
     ['reset', put({ ...watches, action: 'reset' })],
     ['410', put({ ...watches, action: 'gone-event' })],
-    ['cut in mid-line', put({ ...watches, action: 'truncate' })],
-    ['no JSON', put({ ...watches, action: 'malformed' })],
-    ['silent watch', put({ ...watches, action: 'stall', count: 1 })],
+    ['truncated response', put({ ...watches, action: 'truncate' })],
+    ['malformed JSON', put({ ...watches, action: 'malformed' })],
+    ['stalled watch', put({ ...watches, action: 'stall', count: 1 })],
     ['500 in the stream', put({ ...watches, action: 'error-event', status: 500 })],
     ['429', put({ count: 3, action: 'status', status: 429, retryAfterSeconds: 1 })],
     ['503', put({ count: 3, action: 'status', status: 503 })],
-    ['late answers', put({ count: 3, action: 'delay', delayMillis: 3000 })],
+    ['delayed responses', put({ count: 3, action: 'delay', delayMillis: 3000 })],
   ]
 }
 
@@ -65,7 +65,7 @@ const signal = (pid: number, name: 'SIGSTOP' | 'SIGCONT') => (): Promise<void> =
 
 function choose<T>(among: readonly T[], random: () => number): T {
   const chosen = among[Math.floor(random() * among.length)]
-  if (chosen === undefined) throw new Error('there is nothing to choose from')
+  if (chosen === undefined) throw new Error('cannot choose from an empty list')
   return chosen
 }
 

@@ -18,7 +18,7 @@ const { values } = parseArgs({
 const minutes = Number(values.minutes)
 const seed = Number(values.seed)
 if (!(minutes > 0) || !Number.isSafeInteger(seed)) {
-  console.error('--minutes takes a number above 0, --seed a whole number.')
+  console.error('--minutes must be positive and --seed must be an integer.')
   process.exit(2)
 }
 

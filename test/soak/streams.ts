@@ -49,7 +49,7 @@ const { values } = parseArgs({
 const chosen = scenarios.filter(({ name }) => values.only === undefined || values.only === name)
 if (chosen.length === 0 || !Number.isSafeInteger(Number(values.seed))) {
   console.error(
-    `--only takes one of ${scenarios.map(({ name }) => name).join(', ')}; --seed takes a whole number.`,
+    `--only takes one of ${scenarios.map(({ name }) => name).join(', ')}; --seed must be an integer.`,
   )
   process.exit(2)
 }

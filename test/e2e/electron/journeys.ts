@@ -20,7 +20,7 @@ interface Said {
 export function answerDialogs(desktop: Desktop, response: number): Promise<void> {
   return desktop.evaluate(({ dialog }, button) => {
     const said: unknown[] = []
-    Reflect.set(globalThis, 'said', said)
+    Reflect.set(globalThis, 'messageBoxes', said)
     dialog.showMessageBox = async (...args: unknown[]) => {
       said.push(args.at(-1))
       return { response: button, checkboxChecked: false }
@@ -31,7 +31,10 @@ export function answerDialogs(desktop: Desktop, response: number): Promise<void>
 export function saidBy(desktop: Desktop): Promise<readonly Said[]> {
   return desktop.evaluate(
     () =>
-      (Reflect.get(globalThis, 'said') as Said[]).map(({ message, detail = '' }) => ({ message, detail })),
+      (Reflect.get(globalThis, 'messageBoxes') as Said[]).map(({ message, detail = '' }) => ({
+        message,
+        detail,
+      })),
     null,
   )
 }
@@ -107,12 +110,12 @@ const openUrl = (desktop: Desktop, url: string): Promise<void> =>
 
 /** Defines the tests that run on both real Electron and the mock. */
 export function desktopJourneys(start: StartDesktop): void {
-  test('the sample cluster is shown, works by the menu, and ends with nothing left', () => worksByMenu(start))
-  test('a link from outside opens a context only when the person says so', () => asksBeforeLinks(start))
-  test('a second start hands its files to the first and ends', () => takesFilesOfSecondStart(start))
-  test('the window comes back where it was left', () => remembersItsWindow(start))
-  test('the page stays where it is, alone, without network and permissions', () => staysAlone(start))
-  test('a crash of the page is said, and its tabs come back', () => survivesCrash(start))
+  test('shows the sample cluster, handles menu commands and quits cleanly', () => worksByMenu(start))
+  test('asks for confirmation before an external link opens a context', () => asksBeforeLinks(start))
+  test('a second instance passes its files to the first and exits', () => takesFilesOfSecondStart(start))
+  test('restores the window bounds', () => remembersItsWindow(start))
+  test('blocks navigation, new windows, network access and permissions', () => staysAlone(start))
+  test('reports a renderer crash and restores the tabs', () => survivesCrash(start))
 }
 
 async function worksByMenu(start: StartDesktop): Promise<void> {
@@ -207,7 +210,7 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   await expect.poll(() => page.url()).toContain('/webhooks')
   await expect(dialog).toHaveCount(0)
 
-  await test.step('waking brings the connection back at once, and is not repeated in a burst', async () => {
+  await test.step('reconnects immediately on resume, and throttles repeated resume events', async () => {
     // The backoff grows with each retry, so the next connection is caused by the resume event.
     const attempted = rude.connections()
     await expect.poll(() => rude.connections()).toBeGreaterThan(attempted)

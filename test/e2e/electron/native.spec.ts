@@ -9,7 +9,7 @@ import { openPods } from '../navigation.ts'
 import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
 
 test('passes the smoke test for packaged apps with --no-sandbox', async () => {
-  test.skip(process.platform === 'win32', 'the stand-in cannot be closed through DevTools')
+  test.skip(process.platform === 'win32', 'the mock cannot be closed through DevTools')
   await smokeTest(process.execPath, [...standInArgs, '--no-sandbox'], standInEnv)
 })
 
@@ -32,7 +32,7 @@ test('native menus and dialogs', async () => {
     await poll(checked).toBe(true)
   })
 
-  await test.step('About has the version', async () => {
+  await test.step('About shows the version', async () => {
     const applicationVersion = await desktop.evaluate(({ app }) => app.getVersion(), null)
     expect
       .soft((await recorded(desktop)).about)
@@ -45,7 +45,7 @@ test('native menus and dialogs', async () => {
     await poll(async () => (await recorded(desktop)).popups).toEqual([['paste', 'selectAll']])
   })
 
-  await test.step('copied addresses are gatehouse:// links', async () => {
+  await test.step('copied links use the gatehouse:// scheme', async () => {
     const copied = await page.evaluateHandle(() => {
       const texts: string[] = []
       navigator.clipboard.writeText = async text => void texts.push(text)

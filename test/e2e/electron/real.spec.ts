@@ -5,11 +5,8 @@ import { startOnElectron } from '../../electron/real.ts'
 import { openPods } from '../navigation.ts'
 import { desktopJourneys, quitClean } from './journeys.ts'
 
-test.describe('on the real Electron', () => {
-  test.skip(
-    electronBinary() === null,
-    'Electron’s binary is not here: it is downloaded on first use, which needs the internet',
-  )
+test.describe('real Electron', () => {
+  test.skip(electronBinary() === null, 'the Electron binary has not been downloaded')
   desktopJourneys(startOnElectron)
 
   test('survives a worker that exhausts the largest heap that Gatehouse allows', async () => {

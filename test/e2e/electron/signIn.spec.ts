@@ -7,7 +7,7 @@ import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
 import { TestServer } from '../../support/session/server.ts'
 import { choose } from './journeys.ts'
 
-test("stand-in: uses the login shell's variables and opens only a plugin's own links", async () => {
+test("uses the login shell's variables and opens only links printed by the credential plugin", async () => {
   test.skip(process.platform === 'win32', 'Windows has no login shell')
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-login-'))
   const server = await new TestServer().listen()

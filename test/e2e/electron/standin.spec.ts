@@ -7,10 +7,10 @@ import { startOnStandIn } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { desktopJourneys } from './journeys.ts'
 
-test.describe('on the stand-in', () => {
+test.describe('Electron mock', () => {
   desktopJourneys(startOnStandIn)
 
-  test('a window whose display was unplugged opens on the one that is left, of the size it had', async () => {
+  test('moves a window from a disconnected display to the remaining one and keeps its size', async () => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
     const folder = settingsFolder(isolatedEnv(home), process.platform)
     await mkdir(folder, { recursive: true })
@@ -26,7 +26,7 @@ test.describe('on the stand-in', () => {
       return { bounds: window?.getBounds(), ground: window?.getBackgroundColor() }
     }, null)
     expect(shown).toEqual({ bounds: { x: 150, y: 80, width: 1300, height: 800 }, ground: '#0e1115' })
-    await test.step('what the stand-in lacks fails when it is touched', async () => {
+    await test.step('throws on APIs that the mock does not implement', async () => {
       await expect(desktop.evaluate(({ app }) => String(app.getGPUInfo), null)).rejects.toThrow(
         /has no app\.getGPUInfo/,
       )
@@ -46,7 +46,7 @@ test.describe('on the stand-in', () => {
         ),
       ).rejects.toThrow(/could exhaust the 4 GB/)
     })
-    await test.step('the page sees nothing of the preload script but what it exposes', async () => {
+    await test.step('the page can access only the API exposed by the preload script', async () => {
       const seen = await desktop.page.evaluate(() => {
         const exposed: unknown = Reflect.get(window, 'gatehouse')
         return {

@@ -20,7 +20,7 @@ const test = base.extend<{ cluster: ShellCluster }>({
   },
 })
 
-test.skip(process.platform === 'win32', 'the mock can pose as another system only on POSIX')
+test.skip(process.platform === 'win32', 'the mock can simulate another OS only on POSIX')
 
 const terminal = (page: Page) => page.locator('[data-terminal]')
 const tabTitles = (page: Page) => openTabs(page).getByRole('link')
@@ -70,7 +70,7 @@ test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
   await routesCommandsAndLinks(desktop, second)
   await sharesTerminal(first, second, cluster)
 
-  await test.step('each window saves its own tabs of one context', async () => {
+  await test.step('each window saves its own tabs for the same context', async () => {
     const file = join(settingsFolder(isolatedEnv(cluster.home), 'linux'), 'settings.json')
     const saved = async () => {
       const { tabs, windows } = JSON.parse(await readFile(file, 'utf8'))
@@ -212,7 +212,7 @@ test('macOS: terminal shortcuts, and running without a window', async ({ cluster
     await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   })
 
-  await test.step('a link, a menu command and the quit question each open a window', async () => {
+  await test.step('a link, a menu command and the quit confirmation each open a window', async () => {
     await closeWindow(page)
     page = await desktop.nextWindow(() => openUrl(desktop, 'gatehouse://c/corp/webhooks'))
     await expect(page).toHaveURL(/webhooks/)

@@ -28,7 +28,7 @@ async function expectUnclipped(text: Locator): Promise<void> {
   expect(clipping).toBeNull()
 }
 
-test('cloud-style contexts cannot be confused', async ({ page, platform, openOverview }) => {
+test('distinguishes contexts with similar cloud provider names', async ({ page, platform, openOverview }) => {
   const path = `${platform.cluster.kubeconfig}.cloud`
   const kubeconfig = await readFile(path, 'utf8')
   const topBar = page.getByRole('banner')
@@ -36,7 +36,7 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
   const view = page.locator('[data-view-active]')
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-colour]')
 
-  await test.step('shows distinct names and tiles that stay as others open', async () => {
+  await test.step('shows distinct names, and tiles do not change when more contexts open', async () => {
     await page.getByRole('grid').getByText(labels[0], { exact: true }).click()
     await expect(page.getByRole('textbox', { name: 'Alias' })).toBeVisible()
     for (const label of labels)

@@ -195,7 +195,7 @@ test('every registered view is in the route table', async () => {
   expect(await readFile('renderer/shell/views.tsx', 'utf8')).not.toMatch(/registerView\((?!\s*routes\.)/)
 })
 
-test('the checker detects each kind of fault', async ({ page }) => {
+test('the checker detects each kind of layout problem', async ({ page }) => {
   const wide = '<p style="width: 3000px">Wide</p>'
   for (const [html, fault] of [
     ['<button>One</button><button style="margin-left: -9px">Two</button>', '"One" overlaps "Two"'],

@@ -25,7 +25,7 @@ function illegibleText(nodes: Locator): Promise<readonly string[]> {
   )
 }
 
-test('job 3: all resources of Online Boutique are three actions from Overview', async ({
+test('shows all Online Boutique resources within three actions from Overview', async ({
   page,
   openOverview,
 }) => {

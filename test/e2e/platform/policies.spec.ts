@@ -32,7 +32,7 @@ const draft = object(admission, 'ValidatingAdmissionPolicy', 'no-frontend', {
   },
 })
 
-test('policy jobs and views', async ({ page, openOverview }) => {
+test('policy tasks and views', async ({ page, openOverview }) => {
   await openOverview()
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
   const grid = page.getByRole('grid', { name: 'Policies' })
@@ -129,7 +129,7 @@ test('a user who can only read policies is offered no changes', async ({
   }
 })
 
-test('folds the Kyverno pattern rules of a Deployment into one line', async ({
+test('collapses the Kyverno pattern rules of a Deployment into one line', async ({
   page,
   openOverview,
   platform,

@@ -13,7 +13,7 @@ test('shows a row for each scope of a subject’s verbs', async ({ page, open })
   await expect(rows).toContainText([/get\s*cluster-wide/, /list, watch\s*default/])
 })
 
-test('answers on a snapshot, and compares a subject with the sample cluster', async ({
+test('evaluates access in a snapshot and compares a subject with the sample cluster', async ({
   page,
   open,
 }, info) => {

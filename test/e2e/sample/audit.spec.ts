@@ -10,10 +10,7 @@ async function openViolations(page: Page): Promise<void> {
   await openSection(page, 'Violations')
 }
 
-test('reported and audited violations share one table, which is grouped, filtered and saved', async ({
-  page,
-  open,
-}) => {
+test('groups, filters and saves reported and audited violations in one table', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'audit-'))
   await open()
   await openViolations(page)
@@ -116,7 +113,7 @@ test('auditing a draft policy', async ({ page, open }) => {
     await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
   })
 
-  await test.step('a canceled audit keeps its results, and the view and the file say that they are incomplete', async () => {
+  await test.step('keeps the results of a canceled audit and marks them incomplete in the view and the file', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'audit-'))
     await page.getByRole('textbox', { name: 'Draft YAML' }).click()
     await page.keyboard.press('ControlOrMeta+a')

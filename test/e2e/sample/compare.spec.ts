@@ -24,10 +24,7 @@ async function choose(page: Page, side: string, what: RegExp, typed: string): Pr
   await page.keyboard.press('Enter')
 }
 
-test('by keyboard: two objects stand side by side, and a field is left out of this comparison and the next', async ({
-  page,
-  open,
-}) => {
+test('compares two objects by keyboard and remembers an ignored field', async ({ page, open }) => {
   await open()
   await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()

@@ -115,10 +115,7 @@ test('kubeconfig files', async ({ page, open }) => {
   })
 })
 
-test('five hundred contexts of twenty files are filtered at once and gone through by keyboard', async ({
-  page,
-  open,
-}) => {
+test('filters and navigates 500 contexts from 20 files by keyboard', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const files = Array.from({ length: 20 }, (_, file) => join(folder, `team-${file}`))
   for (const [file, path] of files.entries()) {
@@ -168,7 +165,10 @@ async function smallServer(): Promise<{ server: string; close: () => void }> {
   return { server: `http://127.0.0.1:${port}`, close: () => answers.close() }
 }
 
-test('an open context survives its entry, and what became of it is said', async ({ page, open }) => {
+test('keeps a context open and shows a notice when its kubeconfig entry changes or is removed', async ({
+  page,
+  open,
+}) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const file = join(folder, 'config')
   const [here, elsewhere] = [await smallServer(), await smallServer()]
@@ -198,7 +198,7 @@ test('an open context survives its entry, and what became of it is said', async 
   elsewhere.close()
 })
 
-test('an engine session', async ({ page, open, context }) => {
+test('a backend session', async ({ page, open, context }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'restart-'))
   const app = await open({ dataFolder })
   await openPods(page)
@@ -248,10 +248,7 @@ test('accepts a new token in an open tab', async ({ page }) => {
   }
 })
 
-test('contexts of one name are told apart by what differs: on the rail, in the title, in lists', async ({
-  page,
-  open,
-}) => {
+test('distinguishes contexts with the same name in the rail, the title and lists', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const [one, other] = [await smallServer(), await smallServer()]
   const files = [join(folder, 'one'), join(folder, 'other')]

@@ -29,7 +29,7 @@ async function openByPalette(page: Page): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('reading shows how far it is and can be cancelled', async ({ page, open }) => {
+test('shows loading progress and can be canceled', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
   await mkdir(join(folder, 'large'))
   const many = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
@@ -155,7 +155,7 @@ message: back-off restarting failed container
 lastTimestamp: "2024-03-01T10:20:00Z"
 `
 
-test('the command line leads into its dump, and a dump says of what it lacks that it lacks it', async ({
+test('opens the snapshot passed with --snapshot and marks the kinds that it does not contain', async ({
   page,
   open,
 }) => {

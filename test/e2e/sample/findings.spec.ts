@@ -32,7 +32,7 @@ test('Findings', async ({ page, open, context }) => {
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
   })
 
-  await test.step('folds findings with the same title, and opens each of them', async () => {
+  await test.step('groups findings with the same title and opens each of them', async () => {
     await page.getByRole('button', { name: /\d+ high/ }).click()
     await page
       .getByRole('option', { name: /\d findings/ })

@@ -23,7 +23,7 @@ spec:
   validations: [{expression: "true"}]
 `
 
-test('open contexts stand beside each other, and a cell shows both objects', async ({ page, open }) => {
+test('compares open contexts side by side and shows the diff for a cell', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'fleet-'))
   await writeFile(join(folder, 'policies.yaml'), dump)
   await open()

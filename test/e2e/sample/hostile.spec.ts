@@ -144,7 +144,7 @@ test('hostile names in lists and in the shell', async ({ page, open }) => {
   })
 })
 
-test('every part of a hostile object is text', async ({ page, open }) => {
+test('renders every tab of a hostile object as plain text', async ({ page, open }) => {
   const base = await enter(page, open)
   const pod = (name: string): string =>
     `core/v1/pods/hostile/${encoded(`${name}-${allAttacks.indexOf(name)}`)}`

@@ -144,7 +144,7 @@ test('object tabs and admission views', async ({ page, open }) => {
   })
 })
 
-test('kinds of the sample open as lists without a fault', async ({ page, open }) => {
+test("lists the sample cluster's kinds without errors", async ({ page, open }) => {
   await open()
   const nav = page.getByRole('navigation', { name: 'Cluster' })
   await expect(nav.getByRole('link', { name: /^Pods/ })).toBeVisible()

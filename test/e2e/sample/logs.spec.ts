@@ -163,10 +163,7 @@ const hostileLog = [
   '2026-01-01T00:00:03Z <img src=x onerror=alert(1)> javascript:alert(1) end',
 ].join('\n')
 
-test('the logs of a dump are text and nothing more, and a dump without logs says so', async ({
-  page,
-  open,
-}) => {
+test('renders snapshot logs as plain text and reports missing logs', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'logs-'))
   const pod = (name: string) =>
     `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`

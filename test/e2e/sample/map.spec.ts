@@ -182,7 +182,7 @@ async function openSnapshot(page: Page, open: (options: object) => Promise<unkno
 test('the map of a snapshot', async ({ page, open }) => {
   await openSnapshot(page, open)
 
-  await test.step('exports are standalone images, and cluster text stays text', async () => {
+  await test.step('exports standalone images and escapes cluster content', async () => {
     const save = async (format: string) => {
       await button(page, 'Export').click()
       await page.getByRole('menuitem', { name: format }).click()

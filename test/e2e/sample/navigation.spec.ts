@@ -48,7 +48,7 @@ test('the sidebar and preview tabs', async ({ page, open }) => {
     await expectAccessible(page)
   })
 
-  await test.step('views are grouped under their sidebar entry and keep their old addresses', async () => {
+  await test.step('views are grouped under their sidebar entry and keep their old URLs', async () => {
     for (const [entry, paths] of Object.entries({
       Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
       Policies: {
@@ -80,7 +80,7 @@ test('the sidebar and preview tabs', async ({ page, open }) => {
     await expect(filter).toHaveValue('')
   })
 
-  await test.step('reuses the preview tab until it is kept', async () => {
+  await test.step('reuses the preview tab until it is pinned', async () => {
     await openInSidebar(page, 'Pods')
     await page.getByRole('textbox', { name: 'Filter Pods' }).fill('ledger')
     await expect(page).toHaveURL(/q=ledger/)
@@ -102,7 +102,7 @@ test('the sidebar and preview tabs', async ({ page, open }) => {
 test('tabs and the dock', async ({ page, open }) => {
   await open()
 
-  await test.step('editing keeps a tab', async () => {
+  await test.step('editing pins a tab', async () => {
     await goTo(page, 'scratchpad')
     await page.locator('[data-view-active] .cm-content[contenteditable=true]').first().click()
     await page.keyboard.type('1 + 1')

@@ -24,7 +24,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => rm(folder, { recursive: true, force: true }))
 
-test('the unpacked app holds the bundles, their licences, and nothing else', () => {
+test('the package contains only the bundles and their licenses', () => {
   for (const { path, content } of packed) console.log(`${String(content.length).padStart(9)} ${path}`)
   const bytes = packed.reduce((sum, { content }) => sum + content.length, 0)
   console.log(`figure package.files ${packed.length} files`)
@@ -36,7 +36,7 @@ test('the unpacked app holds the bundles, their licences, and nothing else', () 
     expect(licences).toContain(name)
 })
 
-test('electron-builder sets the fuses that the configuration asks for, here on a made-up program', async () => {
+test('electron-builder sets the configured fuses on a dummy executable', async () => {
   const before = join(folder, 'dummy-electron/electron')
   expect((await wrongFuses(before)).join()).toMatch(
     /RunAsNode.*NodeOptions.*NodeCliInspect.*OnlyLoadAppFromAsar/,
@@ -49,10 +49,7 @@ test('electron-builder sets the fuses that the configuration asks for, here on a
   }
 })
 
-test('what was packed runs by itself, away from the project, and shows the sample', async ({
-  page,
-  open,
-}) => {
+test('the packaged app runs outside the project and shows the sample cluster', async ({ page, open }) => {
   const away = join(folder, 'away')
   await extract(packed, away)
   await open({ cli: join(away, 'dist/main/cli.js') })

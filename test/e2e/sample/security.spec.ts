@@ -28,13 +28,17 @@ const elsewhere = (): string => `http://127.0.0.1:${(foreign.address() as Addres
  */
 const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp])[] = [
   // biome-ignore lint/security/noGlobalEval: tests that eval is blocked
-  ['code from text', () => void setTimeout(() => globalThis.eval('1'), 0), /policy: script-src eval/],
+  ['eval', () => void setTimeout(() => globalThis.eval('1'), 0), /policy: script-src eval/],
   [
-    'a function from text',
+    'the Function constructor',
     () => void setTimeout(() => new Function('return 1'), 0),
     /policy: script-src eval/,
   ],
-  ['a timer of text', () => setTimeout('window.ran = 1' as unknown as () => void, 0), /policy: script-src/],
+  [
+    'setTimeout with a string',
+    () => setTimeout('window.ran = 1' as unknown as () => void, 0),
+    /policy: script-src/,
+  ],
   [
     'an inline script',
     () => {
@@ -45,7 +49,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
     /policy: script-src-elem inline/,
   ],
   [
-    'a handler in markup',
+    'an inline event handler',
     () => {
       document.body.insertAdjacentHTML('beforeend', '<img src="./none.png" onerror="window.ran = 1">')
     },
@@ -59,21 +63,21 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
     /policy: style-src-elem inline/,
   ],
   [
-    'a foreign script',
+    'a cross-origin script',
     origin => {
       document.body.append(Object.assign(document.createElement('script'), { src: `${origin}/x.js` }))
     },
     /policy: script-src-elem http:\/\/127/,
   ],
   [
-    'a foreign image',
+    'a cross-origin image',
     origin => {
       document.body.append(Object.assign(document.createElement('img'), { src: `${origin}/x.png` }))
     },
     /policy: img-src/,
   ],
   [
-    'an image of data',
+    'a data: image',
     () => {
       document.body.append(
         Object.assign(document.createElement('img'), { src: 'data:image/gif;base64,R0lGODlhAQABAAAAACw=' }),
@@ -91,10 +95,14 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
   ['a request', origin => void fetch(`${origin}/x`).catch(() => null), /policy: connect-src/],
   ['a request to our own origin', () => void fetch('./index.html').catch(() => null), /policy: connect-src/],
   ['a beacon', origin => navigator.sendBeacon(`${origin}/x`, 'secret'), /policy: connect-src/],
-  ['a foreign WebSocket', origin => void new WebSocket(origin.replace('http', 'ws')), /policy: connect-src/],
-  ['a worker of text', () => void new Worker(URL.createObjectURL(new Blob(['1']))), /policy: worker-src/],
   [
-    'a base',
+    'a cross-origin WebSocket',
+    origin => void new WebSocket(origin.replace('http', 'ws')),
+    /policy: connect-src/,
+  ],
+  ['a blob: worker', () => void new Worker(URL.createObjectURL(new Blob(['1']))), /policy: worker-src/],
+  [
+    'a base element',
     origin => {
       document.head.append(Object.assign(document.createElement('base'), { href: origin }))
     },
@@ -110,7 +118,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
     /policy: form-action/,
   ],
   [
-    'an address of code',
+    'a javascript: URL',
     () => {
       const link = Object.assign(document.createElement('a'), { href: 'javascript:window.ran=1' })
       document.body.append(link)
@@ -130,32 +138,29 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
   ['a window', () => void window.open('about:blank'), /window: about:blank/],
 ]
 
-plain(
-  'whatever a page must not do is refused by the policy, and noticed by the watch of every test',
-  async ({ page }) => {
-    const faults = await watchFaults(page)
-    const app = await startApp()
-    try {
-      await page.goto(app.address)
-      await openPods(page)
-      await plainExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
-      plainExpect(faults).toEqual([])
-      for (const [name, attempt, expected] of attempts) {
-        const before = faults.length
-        // Only some attempts throw, so check the reported errors instead.
-        await page.evaluate(attempt as (origin: string) => unknown, elsewhere()).catch(() => null)
-        await plainExpect.poll(() => faults.slice(before).join('\n'), { message: name }).toMatch(expected)
-      }
-      plainExpect(await page.evaluate(() => 'ran' in window)).toBe(false)
-      plainExpect(asked).toEqual([])
-    } finally {
-      await page.close()
-      await app.stop()
+plain('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
+  const faults = await watchFaults(page)
+  const app = await startApp()
+  try {
+    await page.goto(app.address)
+    await openPods(page)
+    await plainExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
+    plainExpect(faults).toEqual([])
+    for (const [name, attempt, expected] of attempts) {
+      const before = faults.length
+      // Only some attempts throw, so check the reported errors instead.
+      await page.evaluate(attempt as (origin: string) => unknown, elsewhere()).catch(() => null)
+      await plainExpect.poll(() => faults.slice(before).join('\n'), { message: name }).toMatch(expected)
     }
-  },
-)
+    plainExpect(await page.evaluate(() => 'ran' in window)).toBe(false)
+    plainExpect(asked).toEqual([])
+  } finally {
+    await page.close()
+    await app.stop()
+  }
+})
 
-plain('a request that the policy would let pass is noticed all the same', async ({ page }) => {
+plain('the page monitor reports a remote request that no CSP blocks', async ({ page }) => {
   const faults = await watchFaults(page)
   await page.route('http://127.0.0.1:9/', route =>
     route.fulfill({ contentType: 'text/html', body: `<img src="${elsewhere()}/seen.png">` }),
@@ -164,7 +169,7 @@ plain('a request that the policy would let pass is noticed all the same', async 
   await plainExpect.poll(() => faults.join()).toContain(`remote content: ${elsewhere()}/seen.png`)
 })
 
-test('the page has no Node, no engine object and no secret in its address', async ({ page, open }) => {
+test('the page exposes no Node.js or backend globals, and its URL has no token', async ({ page, open }) => {
   await open()
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
@@ -174,7 +179,7 @@ test('the page has no Node, no engine object and no secret in its address', asyn
   expect(await page.evaluate(() => [document.cookie, localStorage.length])).toEqual(['', expect.any(Number)])
 })
 
-test('no permission is given, and none was asked for', async ({ page, open, context }) => {
+test('the page is granted no permissions', async ({ page, open, context }) => {
   await context.clearPermissions()
   await open()
   await openPods(page)
@@ -202,14 +207,14 @@ test('no permission is given, and none was asked for', async ({ page, open, cont
   expect(states.filter(state => state.endsWith('granted') && !state.startsWith('storage-access'))).toEqual([])
 })
 
-test('the page cannot be framed by another', async ({ page, open }) => {
+test('the page cannot be embedded in a frame', async ({ page, open }) => {
   const app = await open({})
   const headers = await page.request.get(new URL('/', app.address).href).then(answer => answer.headers())
   expect(headers['content-security-policy']).toContain("frame-ancestors 'none'")
   expect(headers['content-security-policy']).not.toMatch(/unsafe|data:|\*/)
 })
 
-test('a page of elsewhere gets nothing: no file to read, no connection', async ({ page, open, browser }) => {
+test('another origin cannot fetch files or open a WebSocket', async ({ page, open, browser }) => {
   const app = await open({})
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()

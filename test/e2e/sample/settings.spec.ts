@@ -171,7 +171,7 @@ test('editor and shortcut settings', async ({ page, open }) => {
   })
 })
 
-test('what is stored is measured, cleared, and taken elsewhere', async ({ page, open }) => {
+test('shows storage usage, deletes stored files and imports settings', async ({ page, open }) => {
   const app = await open({ kubeconfig: await kubeconfigWith(['a']) })
   await goTo(page, 'kubeconfig')
   await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
@@ -203,10 +203,7 @@ test('what is stored is measured, cleared, and taken elsewhere', async ({ page, 
   }).toPass()
 })
 
-test('names to be typed, what comparisons leave out and drafts are seen and taken back', async ({
-  page,
-  open,
-}) => {
+test('lists and removes confirmation patterns, ignored fields and drafts', async ({ page, open }) => {
   const app = await open()
   await expect(page).toHaveURL(/overview$/)
   await goTo(page, 'contexts')

@@ -55,7 +55,7 @@ test.beforeEach(async ({ context, page, open }) => {
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
 })
 
-test('an outage: pods do not come back while the service behind a Fail webhook is dead', async ({ page }) => {
+test('diagnoses Pods blocked by an unavailable webhook with failurePolicy Fail', async ({ page }) => {
   await page.keyboard.press('/')
   await page.keyboard.type('gateway namespace=payments')
   const pods = page.getByRole('grid', { name: 'Pods' })
@@ -83,9 +83,7 @@ test('an outage: pods do not come back while the service behind a Fail webhook i
   await expect(page).toHaveURL(/webhooks\?webhook=signatures\.images.*image-signatures/)
 })
 
-test('a policy that silently does nothing: bound to deny, mistyped, and its errors ignored', async ({
-  page,
-}) => {
+test('diagnoses a Deny policy that has no effect because its errors are ignored', async ({ page }) => {
   await traceManifest(page, linkChecker)
   await view(page).getByRole('tab', { name: 'Deployment' }).press('Enter')
   const policy = /^images-from-our-registry: error ignored/
@@ -100,7 +98,7 @@ test('a policy that silently does nothing: bound to deny, mistyped, and its erro
   await expect(page).toHaveURL(/policies\?policy=validating%2Fimages-from-our-registry/)
 })
 
-test('a rollout blocked by a mutation: what one policy adds another one refuses', async ({ page }) => {
+test('diagnoses a rollout in which one policy denies the mutation made by another', async ({ page }) => {
   await traceManifest(page, catalogPod)
   await expect(verdicts(page)).toContainText(/The Pod is denied.*no-latest-tag/)
   await choose(page, /ship-logs/)

@@ -107,7 +107,7 @@ test('lists keep their state', async ({ page, open }) => {
   })
 })
 
-test('tabs are moved, closed, closed together and opened again by keyboard', async ({ page, open }) => {
+test('moves, closes and reopens tabs by keyboard', async ({ page, open }) => {
   await open()
   await openPods(page)
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
@@ -133,7 +133,7 @@ test('tabs are moved, closed, closed together and opened again by keyboard', asy
   await page.keyboard.press('Escape')
 })
 
-test('after a restart tabs, order and scroll are back, and nothing is contacted before it is asked', async ({
+test('restores tabs, their order and scroll position after a restart without connecting', async ({
   page,
 }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'gatehouse-tabs-'))

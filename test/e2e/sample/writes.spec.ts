@@ -119,10 +119,7 @@ test('tokens and failed requests', async ({ page, open }) => {
   })
 })
 
-test('by keyboard: e opens the object of the YAML for editing, and what was typed is there after a reload', async ({
-  page,
-  open,
-}) => {
+test('e opens the editor from the YAML tab, and the draft survives a reload', async ({ page, open }) => {
   await open()
   await goTo(page, 'o/apps/v1/deployments/shop/web/yaml')
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
@@ -140,7 +137,7 @@ test('by keyboard: e opens the object of the YAML for editing, and what was type
   await expect(method).toContainText('merge patch')
 })
 
-test('by keyboard: a field of another manager is asked about, and only what was decided is taken', async ({
+test('reports a field manager conflict and takes ownership of only the selected field', async ({
   page,
   open,
 }) => {
@@ -164,10 +161,7 @@ test('by keyboard: a field of another manager is asked about, and only what was 
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
 })
 
-test('by keyboard: a file is opened to be applied, and saved with no other byte changed than what was typed', async ({
-  page,
-  open,
-}) => {
+test('opens a file to apply, and preserves its encoding and formatting on save', async ({ page, open }) => {
   const { dataFolder } = await open({})
   const file = join(dataFolder, 'settings.yaml')
   const text =
@@ -194,7 +188,7 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   )
 })
 
-test('what is typed after the engine has ended is said not to be kept, and the page asks before it is left', async ({
+test('warns that the draft is unsaved after the backend stops, and prompts before closing', async ({
   page,
 }) => {
   const app = await startApp()

@@ -119,20 +119,19 @@ class App extends KnownEvents {
   }
 
   setPath(name: string, path: string): void {
-    if (this.#chromium !== null) throw new Error('Paths are set before the app is ready.')
+    if (this.#chromium !== null) throw new Error('Paths must be set before the app is ready.')
     if (!existsSync(path)) throw new Error(`There is no folder ${path}.`)
     this.#paths.set(name, path)
   }
 
   getPath(name: string): string {
     const path = this.#paths.get(name)
-    if (path === undefined)
-      throw new Error(`The stand-in for Electron knows no path “${name}” that was not set.`)
+    if (path === undefined) throw new Error(`The path “${name}” has not been set.`)
     return path
   }
 
   enableSandbox(): void {
-    if (this.#isReady) throw new Error('The sandbox is enabled before the app is ready.')
+    if (this.#isReady) throw new Error('The sandbox must be enabled before the app is ready.')
     this.#isSandboxed = true
   }
 

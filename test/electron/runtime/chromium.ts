@@ -57,7 +57,7 @@ export class Chromium {
     )
     const endpoint = await new Promise<string>((resolve, reject) => {
       child.once('error', reject)
-      child.once('exit', code => reject(new Error(`Chromium ended with ${code} at its start`)))
+      child.once('exit', code => reject(new Error(`Chromium ended with ${code} during startup`)))
       createInterface({ input: child.stderr as NodeJS.ReadableStream }).on('line', line => {
         const match = /^DevTools listening on (ws:.*)$/.exec(line)
         if (match?.[1] !== undefined) resolve(match[1])

@@ -119,7 +119,7 @@ export class WebContents extends KnownEvents {
   send(channel: string, ...args: readonly unknown[]): void {
     if (this.#world === 0) return
     this.#quietly('Runtime.callFunctionOn', {
-      functionDeclaration: '(channel, args) => standInReceive(channel, args)',
+      functionDeclaration: '(channel, args) => mockReceive(channel, args)',
       arguments: [{ value: channel }, { value: args }],
       executionContextId: this.#world,
     })
@@ -293,7 +293,7 @@ export class WebContents extends KnownEvents {
       strict('DownloadItem', { getURL: () => toMain(url) }),
       this.proxy(),
     )
-    if (!event.defaultPrevented) throw new Error('The stand-in for Electron downloads nothing.')
+    if (!event.defaultPrevented) throw new Error('The Electron mock does not support downloads.')
   }
 }
 

@@ -28,8 +28,8 @@ export class SingleInstance {
   #watcher: FSWatcher | null = null
 
   constructor(profile: string, heard: (other: OtherStart) => void) {
-    this.#lock = join(profile, 'stand-in-lock')
-    this.#inbox = join(profile, 'stand-in-starts')
+    this.#lock = join(profile, 'mock-lock')
+    this.#inbox = join(profile, 'mock-launches')
     this.#heard = heard
   }
 

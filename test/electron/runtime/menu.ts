@@ -45,7 +45,8 @@ class MenuItem {
 
   constructor(template: Template, menu: Menu) {
     for (const key of Object.keys(template))
-      if (!known.has(key)) throw new Error(`The stand-in for Electron knows no “${key}” of a menu item.`)
+      if (!known.has(key))
+        throw new Error(`The Electron mock does not support the “${key}” menu item option.`)
     if (template.role !== undefined && !roles.has(template.role))
       throw new Error(`Electron has no role “${template.role}”.`)
     if (template.type !== 'separator' && template.role === undefined && (template.label ?? '') === '')

@@ -30,15 +30,15 @@ interface SchemeRegistration {
 
 export const protocol = strict('protocol', {
   registerSchemesAsPrivileged: (schemes: readonly SchemeRegistration[]) => {
-    if (isReady) throw new Error('Schemes are registered before the app is ready.')
+    if (isReady) throw new Error('Schemes must be registered before the app is ready.')
     for (const { scheme, privileges } of schemes) {
       if (privileges.standard !== true || privileges.secure !== true)
-        throw new Error('The stand-in for Electron knows standard and secure schemes only.')
+        throw new Error('The Electron mock supports only standard, secure schemes.')
       addScheme(scheme)
     }
   },
   handle: (scheme: string, handler: ProtocolHandler) => {
-    if (!isReady) throw new Error('Protocols are handled after the app is ready.')
+    if (!isReady) throw new Error('Protocol handlers must be added after the app is ready.')
     handlers.set(scheme, handler)
   },
 })
@@ -63,7 +63,8 @@ class Session extends KnownEvents {
   }
 
   setDevicePermissionHandler(handler: (details: object) => boolean): void {
-    if (handler({ deviceType: 'usb' })) throw new Error('The stand-in for Electron grants no devices.')
+    if (handler({ deviceType: 'usb' }))
+      throw new Error('The Electron mock does not support device permissions.')
   }
 }
 
@@ -73,7 +74,7 @@ export const session = strict('session', { defaultSession, fromPartition: (name:
 /** Enough of `net` for electron-updater to reach a test's feed. */
 export const net = strict('net', {
   request: (options: RequestOptions) => {
-    if (options.hostname !== '127.0.0.1') throw new Error('The stand-in for Electron reaches only 127.0.0.1.')
+    if (options.hostname !== '127.0.0.1') throw new Error('The Electron mock connects only to 127.0.0.1.')
     return httpRequest({ ...options, agent: false })
   },
 })

@@ -57,7 +57,6 @@ export class KnownEvents extends EventEmitter {
   }
 
   #check(name: string): void {
-    if (!this.#known.has(name))
-      throw new Error(`The stand-in for Electron never emits “${name}” of ${this.#owner}.`)
+    if (!this.#known.has(name)) throw new Error(`The Electron mock never emits “${name}” of ${this.#owner}.`)
   }
 }

@@ -22,7 +22,7 @@ function displays(): readonly Display[] {
 
 const primary = (): Display => {
   const [first] = displays()
-  if (first === undefined) throw new Error('The stand-in for Electron needs a display.')
+  if (first === undefined) throw new Error('The Electron mock needs a display.')
   return first
 }
 

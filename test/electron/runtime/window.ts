@@ -102,7 +102,7 @@ export class BrowserWindow extends KnownEvents {
     this.#colour = options.backgroundColor ?? '#ffffff'
     windows.add(this)
     const around = surroundings
-    if (around === null) throw new Error('Windows are opened after the app is ready.')
+    if (around === null) throw new Error('Windows cannot be opened before the app is ready.')
     this.#contents.titled = title => this.pageTitled(title)
     this.#contents.used = () => this.focus()
     around.created(this.#contents.proxy())

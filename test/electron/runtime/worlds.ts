@@ -48,7 +48,7 @@ function worldBridge(token: string, own: string, other: string): Bridge {
     if (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype)
       return { kind: 'object', entries: Object.entries(value).map(([key, item]) => [key, pack(item)]) }
     if (value instanceof globalThis.Promise)
-      throw new Error('The stand-in for Electron carries no promises over the bridge.')
+      throw new Error('The Electron mock cannot pass promises across the bridge.')
     return { kind: 'value', value }
   }
   const unpack = (packed: Packed): unknown => {
@@ -63,7 +63,7 @@ function worldBridge(token: string, own: string, other: string): Bridge {
     dispatch(new CustomEvent(`${token} call ${other}`, { detail }))
     const result = answers.get(answer)
     answers.delete(answer)
-    if (result === undefined) throw new Error('The other world did not answer.')
+    if (result === undefined) throw new Error('The other world did not respond.')
     if (result.error !== undefined) throw new Error(result.error)
     return result.value === undefined ? undefined : unpack(result.value)
   }
@@ -115,7 +115,7 @@ function isolatedWorld(
     send: (channel: string, ...args: unknown[]) => {
       for (const arg of args)
         if (typeof arg !== 'string')
-          throw new Error('The stand-in for Electron sends texts only from preload scripts.')
+          throw new Error('The Electron mock can send only strings from preload scripts.')
       send({ channel, args })
     },
     on: (channel: string, listener: Listener) => {
@@ -132,11 +132,11 @@ function isolatedWorld(
   })
   const webUtils = known('webUtils', {
     getPathForFile: () => {
-      throw new Error('The stand-in for Electron cannot tell where a dropped file lies.')
+      throw new Error('The Electron mock does not support getPathForFile.')
     },
   })
   const electron = known('electron', { contextBridge, ipcRenderer, webUtils })
-  Reflect.set(globalThis, 'standInReceive', (channel: string, args: readonly unknown[]) => {
+  Reflect.set(globalThis, 'mockReceive', (channel: string, args: readonly unknown[]) => {
     for (const listener of [...(listeners.get(channel) ?? [])]) listener({}, ...args)
   })
   const send = (message: object): void => {
@@ -165,7 +165,7 @@ function isolatedWorld(
   const module = { exports: {} }
   const require = (name: string): unknown => {
     if (name === 'electron') return electron
-    throw new Error(`A sandboxed preload script cannot have “${name}”.`)
+    throw new Error(`A sandboxed preload script cannot require “${name}”.`)
   }
   preload(module.exports, require, module)
 }

@@ -146,7 +146,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
       })
       afterAll(repair)
 
-      it('is one problem that names the broken object', () => untilDiagnosed(run, 'detect'))
+      it('is reported as one problem that names the broken object', () => untilDiagnosed(run, 'detect'))
       it('has the same status everywhere', () => untilAgreed(run))
       it('clears after the repair', () => repair().then(() => untilDiagnosed(run, 'clear')))
     })

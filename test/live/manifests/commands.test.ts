@@ -172,7 +172,7 @@ describe('manifest input', () => {
     ])
   })
 
-  it('refuses a namespace that contradicts -n and writes nothing', async () => {
+  it('rejects a namespace that contradicts -n and writes nothing', async () => {
     expect((await kubectlDryRun(['-f', at('b.yaml'), '-n', 'shop'])).stderr).toContain('does not match')
     for (const command of ['trace', 'diff', 'apply --yes --context test-cluster']) {
       const result = await gatehouse(`${command} -f - -f b.yaml -n shop`, { input: configMap('b') })
@@ -246,7 +246,7 @@ describe('manifest input', () => {
     ],
     ['diff -f a.yaml -f -', '600,000 keys and values', '- a: 1\n'.repeat(manifestLimits.nodes / 3 - 1)],
     ['trace -f -', 'the limit is 15 MB', '#'.repeat(manifestLimits.bytes + 1)],
-  ])('refuses %s', async (command, message, input) => {
+  ])('rejects %s', async (command, message, input) => {
     expect(await gatehouse(command, { input })).toMatchObject({
       code: 2,
       stdout: '',
@@ -267,7 +267,7 @@ describe('manifest input', () => {
   })
 })
 
-it('every YAML export reads back unchanged, here and in kubectl', async () => {
+it('every YAML export reads back unchanged in Gatehouse and kubectl', async () => {
   const draw = new Draw(1)
   const random = Array.from({ length: 300 }, (_, index) => [`k${index}`, awkwardString(draw)])
   const data = { ...Object.fromEntries(random), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }

@@ -101,7 +101,7 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
     const names = new Set(refused.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
     console.log(
       [
-        `${name}: kubectl reads ${accepted.length} of the compared files; ${names.size} refused here`,
+        `${name}: kubectl reads ${accepted.length} of the compared files; ${names.size} rejected by Gatehouse`,
         ...names,
       ].join('\n'),
     )
@@ -125,7 +125,7 @@ it('reads variations in quoting, indentation, anchors and scalars as kubectl doe
     expect(stored.get(metadata.name)).toEqual(variation)
 })
 
-it('reads files with typos as kubectl does, or refuses them for a documented reason', async () => {
+it('reads files with typos as kubectl does, or rejects them for a documented reason', async () => {
   const draw = new Draw(seed)
   const texts = variations(draw, fileCount).map(text => withTypos(draw, text))
   const { accepted, different, refused } = await compare(writeAll('typo', texts), { readAsTrace })
@@ -161,7 +161,7 @@ it('splits streams and expands Lists as kubectl does', async () => {
   expect(accepted.map(({ path }) => readFileSync(path, 'utf8'))).toEqual(texts)
 })
 
-it('prints and edits YAML that reads back unchanged, here and in kubectl', async () => {
+it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', async () => {
   const draw = new Draw(seed)
   const text = (): string => awkwardString(draw)
   const objects = Array.from({ length: isSoak ? 600 : 150 }, (_, index) => ({
