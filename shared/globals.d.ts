@@ -1,5 +1,5 @@
-// What every JavaScript runtime of ours offers besides the language itself. `shared` is checked
-// against this list instead of the types of Node or the DOM.
+// Globals available in every supported runtime. `shared` is type-checked against these declarations instead
+// of the Node or DOM types.
 interface AbortSignal {
   readonly aborted: boolean
   // biome-ignore lint/suspicious/noExplicitAny: must equal the runtimes' own declaration to merge with it

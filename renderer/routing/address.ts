@@ -83,9 +83,9 @@ export const addressOf = {
     formatAddress({ view: 'object', context, ref, tab }),
   cause: causeAddress,
   access: accessAddress,
-  /** Who can read an object. `list` and `watch` also return its contents. */
+  /** Shows who can read an object. `list` and `watch` also return its contents. */
   whoCan: (context: ContextId, ref: ObjectRef): string => accessAddress(context, accessTarget(ref)),
-  /** Why the current user cannot make a request. */
+  /** Shows why the current user cannot make a request. */
   forbidden: (context: ContextId, verb: string, ref: ObjectRef): string =>
     accessAddress(context, { ...accessTarget(ref), verb, tab: 'check' }),
 }

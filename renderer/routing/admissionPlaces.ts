@@ -1,28 +1,28 @@
 import { type AdmissionQuestion, carriedText, carryText, parseQuestion, questionParams } from './question.ts'
 
-/** What an audit is about, as its address carries it. */
+/** Route parameters of the audit view. */
 export interface AuditPlace {
-  /** Names of policies; empty: all that are bound. */
+  /** Policy names. Empty means all bound policies. */
   readonly policies: readonly string[]
-  /** Empty: all. */
+  /** Empty means all namespaces. */
   readonly namespaces: readonly string[]
-  /** YAML that is tried; null: the cluster as it is. */
+  /** Draft YAML to evaluate. Null audits the cluster unchanged. */
   readonly draft: string | null
 }
 
 export const plainAudit: AuditPlace = { policies: [], namespaces: [], draft: null }
 
-/** What is written in a scratchpad. */
+/** Route parameters of the playground. */
 export interface ScratchPlace {
   readonly type: 'expression' | 'policy'
   readonly text: string
-  /** Stored policy that is taken while nothing is written, e.g. `validating/no-latest-tag`; else empty. */
+  /** The existing policy to load if `text` is empty, such as `validating/no-latest-tag`. May be empty. */
   readonly from: string
 }
 
 export const plainScratch: ScratchPlace = { type: 'expression', text: '', from: '' }
 
-/** The query of an address; empty for the plain audit. */
+/** Returns the query string, which is empty for the default parameters. */
 export function auditText({ policies, namespaces, draft }: AuditPlace): string {
   const params = new URLSearchParams()
   for (const policy of policies) params.append('policy', policy)

@@ -2,21 +2,21 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
 /** One side of a comparison of two objects. */
 export interface ComparedObject {
-  /** Empty: the context of the view. */
+  /** Empty means the view's context. */
   readonly context: ContextId
-  /** Null: not chosen yet. */
+  /** Null until an object is selected. */
   readonly ref: ObjectRef | null
 }
 
-/** What is compared with what. */
+/** Route parameters of the compare view. */
 export interface ComparePlace {
   readonly tab: 'objects' | 'kind' | 'manifests'
   readonly before: ComparedObject
   readonly after: ComparedObject
-  /** Of `kind`: the other context, and the kind as `apps/v1/deployments`; empty: not chosen. */
+  /** For the `kind` tab: the other context, and the kind as `apps/v1/deployments`. Empty if unset. */
   readonly other: ContextId
   readonly kind: string
-  /** Of `manifests`: a file or folder of the engine's machine. */
+  /** For the `manifests` tab: a file or folder on the machine that runs the engine. */
   readonly path: string
 }
 
@@ -63,7 +63,7 @@ export function parseCompare(params: URLSearchParams): ComparePlace {
   }
 }
 
-/** No part of it holds a `|`: names of objects hold none, whatever their kind. */
+/** Uses `|` as the separator because object names do not contain it. */
 function refText({ resource: { group, version, resource }, namespace, name }: ObjectRef): string {
   return [group, version, resource, namespace, name].join('|')
 }

@@ -1,11 +1,11 @@
-/** What the API explorer shows. */
+/** Route parameters of the API explorer. */
 export interface ExplorerPlace {
   readonly tab: 'operations' | 'schema'
-  /** Id of an operation; empty: none is chosen. */
+  /** The selected operation's ID, or empty. */
   readonly operation: string
-  /** `apps/v1/Deployment`, `/v1/Pod`; empty: none is chosen. */
+  /** The selected kind, such as `apps/v1/Deployment` or `/v1/Pod`, or empty. */
   readonly kind: string
-  /** Of a field, steps joined by `.`; empty: the kind itself. */
+  /** Dot-separated field path. Empty selects the kind itself. */
   readonly path: string
 }
 

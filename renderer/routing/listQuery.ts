@@ -2,19 +2,19 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 /** The options of a list. */
 export interface ListQuery {
-  /** Empty: all. */
+  /** Empty means all namespaces. */
   readonly namespaces: readonly string[]
   readonly filter: string
   readonly labelSelector: string
   readonly fieldSelector: string
   readonly sort: { readonly column: string; readonly descending: boolean } | null
-  /** Also the columns that the server marks as less important. */
+  /** Includes low-priority columns, like `kubectl get -o wide`. */
   readonly isWide: boolean
-  /** Names of columns that are left out. */
+  /** Names of hidden columns. */
   readonly hidden: readonly string[]
-  /** Further contexts in the same list. */
+  /** Additional contexts merged into the list. */
   readonly merged: readonly ContextId[]
-  /** The first row in sight, counted from 0. */
+  /** Zero-based index of the first visible row. */
   readonly row: number
 }
 

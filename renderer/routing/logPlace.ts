@@ -2,25 +2,23 @@ import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '
 import { parseResource } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 
-/** A filter as an address carries it: what is left out by source holds for one reading alone. */
+/** The filter as stored in the URL. Hidden sources are omitted because they apply to only one session. */
 export type LogPlaceFilter = Omit<LogFilter, 'hidden'>
 
-/** How the moment of a line is written: not at all, as the time of day here, as an age, or whole in UTC. */
+/** Timestamp formats: none, local time of day, age, or full UTC. */
 export const logTimes = ['off', 'time', 'relative', 'full'] as const
 export type LogTime = (typeof logTimes)[number]
 
-/** How lines are drawn. */
 export interface LogLooks {
   readonly time: LogTime
-  /** Lines that are too long go on below instead of to the right. */
   readonly isWrapped: boolean
-  /** Keys of JSON lines that have a column of their own; empty: lines are shown as text. */
+  /** JSON keys to show as columns. If empty, lines are shown as text. */
   readonly columns: readonly string[]
-  /** What is looked for among the lines; an empty text: nothing. */
+  /** Search is off if its text is empty. */
   readonly search: LogSearch
 }
 
-/** Whose logs are shown and how, as their address carries it. */
+/** Route parameters of the logs view. */
 export interface LogPlace {
   readonly target: LogTarget
   readonly options: LogOptions
@@ -28,7 +26,6 @@ export interface LogPlace {
   readonly looks: LogLooks
 }
 
-/** Lines from the end of each container that are read first. */
 const firstTail = 1000
 
 export const plainLogOptions: LogOptions = {
@@ -57,12 +54,11 @@ export const plainLogLooks: LogLooks = {
   search: { text: '', isPattern: false, isCaseSensitive: false },
 }
 
-/** The same for the same target, whatever the options. */
+/** Returns a key that identifies the target regardless of options. */
 export function logTargetKey(target: LogTarget): string {
   return new URLSearchParams(targetParams(target)).toString()
 }
 
-/** The query of an address. */
 export function logText({ target, options, filter, looks }: LogPlace): string {
   const params = new URLSearchParams(targetParams(target))
   for (const container of options.containers ?? []) params.append('container', container)
@@ -108,7 +104,7 @@ function looksOf(params: URLSearchParams): LogLooks {
   }
 }
 
-/** Null when the query names no target. */
+/** Returns null if the query has no target. */
 export function parseLogPlace(params: URLSearchParams): LogPlace | null {
   const target = targetOf(params)
   if (target === null) return null

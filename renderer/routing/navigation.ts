@@ -4,19 +4,18 @@ import { type Address, formatAddress, parseAddress } from './address.ts'
 const listeners = new Set<() => void>()
 let current: Address = { view: 'contexts' }
 
-/** Follows the page's URL from now on. Called once, by the entry. */
+/** Starts tracking the page's URL. Called once at startup. */
 export function startNavigation(): void {
   window.addEventListener('popstate', read)
   window.addEventListener('hashchange', read)
   read()
 }
 
-/** Where the app is. */
 export function useAddress(): Address {
   return useSyncExternalStore(subscribe, () => current)
 }
 
-/** Where the app is, outside of rendering. */
+/** Returns the current address, for use outside React components. */
 export function currentAddress(): Address {
   return current
 }
@@ -27,8 +26,8 @@ function subscribe(listener: () => void): () => void {
 }
 
 /**
- * Goes to an address made by `addressOf`. `replace` keeps the history as it is, for changes
- * within a view such as a filter that is being typed. What is no address is ignored.
+ * Navigates to a URL built by `addressOf`, and ignores invalid URLs. `replace` avoids adding a history entry,
+ * for changes within a view such as typing a filter.
  */
 export function navigate(address: string, options: { readonly replace?: boolean } = {}): void {
   const next = parseAddress(address)
@@ -40,17 +39,17 @@ export function navigate(address: string, options: { readonly replace?: boolean 
   set(next)
 }
 
-/** Goes back within the app; at its first view it stays. */
+/** Goes back, unless that would leave the app. */
 export function goBack(): void {
   if (depth() > 0) history.back()
 }
 
-/** Whether there is a view of the app to go back to, and one to go forward to. */
+/** Returns whether back and forward navigation are available. */
 export function historyReach(): { readonly back: boolean; readonly forward: boolean } {
   return { back: depth() > 0, forward: window.navigation.canGoForward }
 }
 
-/** How many views of the app lie before this one in the history. */
+/** Returns the number of in-app history entries before the current one. */
 function depth(): number {
   const state: unknown = history.state
   return typeof state === 'object' && state !== null && 'depth' in state ? Number(state.depth) : 0

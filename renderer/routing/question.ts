@@ -1,10 +1,10 @@
 import type { TraceQuestion } from '#shared/ipc/index.ts'
 import { parseResource, type Resource } from '#shared/kube/index.ts'
 
-/** What an admission view asks, as its address carries it. Without a kind nothing is asked yet. */
+/** An admission view's request, as stored in the URL. Nothing is evaluated while `resource` is null. */
 export interface AdmissionQuestion extends Omit<TraceQuestion, 'resource'> {
   readonly resource: Resource | null
-  /** The YAML did not travel with the address: it stays on the page where it was written. */
+  /** True if the URL refers to YAML that exists only in another page's memory. */
   readonly isTextAway: boolean
 }
 
@@ -20,13 +20,13 @@ export const plainQuestion: AdmissionQuestion = {
   isTextAway: false,
 }
 
-/** Most characters of YAML in an address: addresses are copied, and the tabs of a context are kept as such. */
+/** Limits the YAML in a URL, because URLs are copied and are saved with each context's tabs. */
 const mostCarried = 16_000
 const mostKept = 30
-/** Texts that addresses only name. They end with the page. */
+/** Text that URLs refer to by key. It is lost when the page unloads. */
 const keptTexts = new Map<string, string>()
 
-/** The query of an address; empty for the plain question. */
+/** Returns the query string, which is empty for the default query. */
 export function questionText(question: AdmissionQuestion): string {
   const text = questionParams(question).toString()
   return text === '' ? '' : `?${text}`
@@ -54,13 +54,13 @@ export function questionParams(question: AdmissionQuestion): URLSearchParams {
   return params
 }
 
-/** Puts a text into a query, or the name by which this page has it where it must not travel. */
+/** Stores text in a URL parameter. Long or sensitive text stays in memory and is referenced by key. */
 export function carryText(params: URLSearchParams, name: string, text: string): void {
   if (isCarried(text)) params.set(name, text)
   else params.set(`${name}-kept`, keep(text))
 }
 
-/** The text of a query; null where there is none, empty where it stayed on another page. */
+/** Returns null if the parameter is absent, or an empty string if its text is not in memory. */
 export function carriedText(params: URLSearchParams, name: string): string | null {
   const kept = params.get(`${name}-kept`)
   return kept === null ? params.get(name) : (keptTexts.get(kept) ?? '')
@@ -88,12 +88,12 @@ export function parseQuestion(params: URLSearchParams): AdmissionQuestion {
 }
 
 /**
- * What could be a Secret or ask for a token. YAML has many ways to write a kind, so that the word alone
- * counts, wherever it stands; and among characters that are escaped any word could be it.
+ * Matches text that may contain a Secret or token. YAML has many ways to write a kind, so the keywords match
+ * anywhere. Escape sequences also match, because they could hide a keyword.
  */
 const maybeCredential = /\bsecret(?:list)?\b|\bstringData\b|\btokenre(?:quest|view)|\\[xu\r\n]/i
 
-/** Long texts stay here, and so do Secrets: an address is written down, shown and sent around. */
+/** URLs are saved, displayed and shared, so they must not contain Secrets or long text. */
 function isCarried(text: string): boolean {
   return text.length <= mostCarried && !maybeCredential.test(text)
 }
@@ -107,7 +107,7 @@ function keep(text: string): string {
   return key
 }
 
-/** FNV-1a with the length: the same text has the same address. */
+/** FNV-1a plus the length, so that equal text produces equal URLs. */
 function hashOf(text: string): string {
   let hash = 0x811c9dc5
   for (let index = 0; index < text.length; index++)

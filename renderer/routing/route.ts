@@ -15,7 +15,7 @@ export interface Route<A extends { readonly view: string }> {
 interface RouteOptions<Params> {
   /** The path segment after the context. Defaults to the view's ID. */
   readonly path?: string
-  /** The most path segments allowed after `path`. Defaults to none. */
+  /** The maximum number of path segments after `path`. Defaults to 0. */
   readonly maxSegments?: number
   parse?(query: URLSearchParams, segments: readonly string[]): Params | null
   /** The rest of the fragment after `path`, including the query. */

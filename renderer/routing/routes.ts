@@ -44,7 +44,7 @@ const questionParams = {
   format: ({ question }: { readonly question: AdmissionQuestion }) => questionText(question),
 }
 
-/** A released address of the Trace view. It shares the tab of `whatif`. */
+/** A legacy route to the Trace view, kept for existing links. It shares the Trace tab. */
 const pipeline: Route<{
   readonly view: 'pipeline'
   readonly context: string
@@ -54,7 +54,7 @@ const pipeline: Route<{
   identity: ({ context }) => `${context} whatif`,
 }
 
-/** A `place` of text parameters, each empty if it is absent. */
+/** Parses and formats string parameters. Missing parameters are empty. */
 function textParams<Field extends string>(fields: readonly Field[]) {
   type Params = { readonly place: Readonly<Record<Field, string>> }
   return {
@@ -81,7 +81,7 @@ export type AccessPlace = Readonly<Record<(typeof accessFields)[number], string>
 const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
 export type NetworkPlace = Readonly<Record<(typeof networkFields)[number], string>>
 
-/** The routes of all views. `renderer/shell/views.tsx` gives each one its component. */
+/** The routes of all views. The view registry maps each one to its component. */
 export const routes = {
   contexts,
   settings,

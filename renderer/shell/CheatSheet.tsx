@@ -5,7 +5,7 @@ import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import styles from './CheatSheet.module.css'
 
-/** All shortcuts on one sheet, with the keys that were chosen for them. */
+/** Lists all shortcuts with their current key bindings. */
 export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
   const change = () => {
     onClose()

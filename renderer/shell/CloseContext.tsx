@@ -13,7 +13,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { counted } from '#shared/text/index.ts'
 import { closeContext } from './actions.ts'
 
-/** Closes the context that somebody wants closed, after a question where something ends with it. */
+/** Handles a request to close a context. Asks for confirmation if that would stop active work. */
 export function CloseContext() {
   const context = useClosing()
   return context === null ? null : <Question key={context} context={context} />
@@ -27,7 +27,7 @@ function Question({ context }: { readonly context: ContextId }) {
     endClosing()
     closeContext(context)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it closes once, when nothing is known to run
+  // biome-ignore lint/correctness/useExhaustiveDependencies: close once, when the context becomes idle
   useLayoutEffect(() => {
     if (isQuiet) close()
   }, [isQuiet])
@@ -44,7 +44,7 @@ function Question({ context }: { readonly context: ContextId }) {
   )
 }
 
-/** What runs in a context, counted in words; null before everything is known. */
+/** Returns labels such as "2 terminals" for a context's active work. Null while loading. */
 function useRunning(context: ContextId): readonly string[] | null {
   const terminals = useTerminals()
   const forwards = useForwards()

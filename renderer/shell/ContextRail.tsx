@@ -25,7 +25,7 @@ export const ContextRail = memo(function ContextRail({ current }: { readonly cur
   const places = useRail()
   const tiles = useRef<HTMLUListElement>(null)
   const context = 'context' in current ? current.context : null
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the context in front comes into sight when it changes
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll the active context into view when it changes
   useEffect(() => {
     tiles.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
   }, [context, places.length])
@@ -85,7 +85,7 @@ interface TileProps {
   readonly isCurrent: boolean
 }
 
-/** Names the context that is dragged. Only tiles of this page are taken. */
+/** A custom MIME type, so that only context tiles can be dropped. */
 const dragType = 'application/x-gatehouse-context'
 
 function Tile({ place, index, places, isCurrent }: TileProps) {
@@ -207,7 +207,7 @@ function tileClass(isOpen: boolean, isCurrent: boolean, isTarget: boolean): stri
   return parts.join(' ')
 }
 
-/** Beside the tile: the menu key has no place of its own. */
+/** Anchors the menu to the tile, because the Menu key provides no pointer position. */
 function menuPlace(tile: HTMLElement): { readonly x: number; readonly y: number } {
   const { right, top } = tile.getBoundingClientRect()
   return { x: right + 4, y: top }

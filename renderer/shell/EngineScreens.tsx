@@ -2,7 +2,7 @@ import { Age, Banner, Button, EmptyState } from '#renderer/components/ui/index.t
 import { useSettingsProblem } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 
-/** In place of everything, when the engine does not admit this page. */
+/** Replaces the whole UI if the engine rejects this page's connection. */
 export function EngineRefused() {
   return (
     <EmptyState
@@ -19,7 +19,7 @@ export function EngineRefused() {
   )
 }
 
-/** Above the views while the engine is away. */
+/** Shown while the engine is disconnected. */
 export function EngineLost({ since }: { readonly since: number }) {
   return (
     <Banner meaning="bad">
@@ -30,7 +30,7 @@ export function EngineLost({ since }: { readonly since: number }) {
   )
 }
 
-/** Above the views while the settings file is invalid or cannot be saved. */
+/** Shown while the settings file is invalid or cannot be saved. */
 export function SettingsProblem() {
   const problem = useSettingsProblem()
   if (problem === null) return null

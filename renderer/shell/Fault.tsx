@@ -6,7 +6,7 @@ import { errorMessage } from '#shared/errors/index.ts'
 
 interface FaultProps {
   readonly children: ReactNode
-  /** True around everything: no other view goes on. */
+  /** True for the boundary around the whole app. */
   readonly isWhole?: boolean
 }
 
@@ -14,7 +14,7 @@ interface FaultState {
   readonly message: string | null
 }
 
-/** Keeps a mistake of ours inside the view it happened in, says so, and reports it to the log. */
+/** Catches render errors in a view, displays them and logs them. */
 export class Fault extends Component<FaultProps, FaultState> {
   override state: FaultState = { message: null }
 
@@ -64,12 +64,12 @@ function WholeFault({ message, show }: { readonly message: string; readonly show
   )
 }
 
-/** Writes a mistake of the renderer to main's log. */
+/** Writes a renderer error to the main process's log. */
 export function reportFault(error: unknown): void {
   const message = errorMessage(error).slice(0, 2000)
   const stack = (error instanceof Error ? (error.stack ?? '') : '').slice(0, 20_000)
   engine.call('diagnostics.report', { message, stack }).catch(() => {
-    // Without an engine there is no log to write to; the console is what is left.
+    // Fall back to the console if the engine is unreachable.
     console.error(error)
   })
 }

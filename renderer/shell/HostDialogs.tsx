@@ -22,7 +22,7 @@ interface LinkDialogProps {
   readonly onClose: () => void
 }
 
-/** A link from outside would open a context: says which, and where it would connect. */
+/** Asks for confirmation before an external link opens a context. */
 export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
   const { candidates, address } = outcome
   const [chosen, choose] = useState(candidates[0]?.id ?? '')
@@ -76,7 +76,6 @@ function factsOf(entry: ContextEntry, place: string) {
   ]
 }
 
-/** Where a link leads, in words. */
 function placeWords(address: LinkDialogProps['outcome']['address']): string {
   switch (address.view) {
     case 'list':
@@ -100,7 +99,7 @@ function openQuietly(entry: ContextEntry): void {
   engine.call('contexts.open', { context: entry.id }).catch(announceError)
 }
 
-/** A link that names nothing that is here. */
+/** Shown if a link refers to an unknown view or context. */
 export function NowhereDialog({
   name,
   onClose,
@@ -128,7 +127,7 @@ export function NowhereDialog({
   )
 }
 
-/** Kubeconfig files that were opened with Gatehouse: added only when the person says so. */
+/** Asks for confirmation before adding kubeconfig files that were opened with Gatehouse. */
 export function AddFilesDialog({
   paths,
   onClose,
@@ -174,7 +173,6 @@ export function AddFilesDialog({
   )
 }
 
-/** What was opened with Gatehouse could not be. */
 export function OpenFailedDialog({
   message,
   onClose,

@@ -17,8 +17,8 @@ export interface HostRequestsProps extends CommandTargets {
 type Unasked = Exclude<HostRequest, { readonly type: 'command' }>
 
 /**
- * Carries out what comes from outside the page: commands of the native menu at once, links and
- * files one after the other, each asked about first where it would open or add something.
+ * Handles requests from the desktop host. Menu commands run immediately. Links and files are handled one at a
+ * time, with a confirmation before opening a context or adding a kubeconfig.
  */
 export function HostRequests(props: HostRequestsProps) {
   const { value } = useStream('host.requests', isDesktop() ? {} : null)
@@ -46,11 +46,11 @@ function answered(id: number): void {
   engine.call('host.answered', { id }).catch(announceError)
 }
 
-/** Tells main that the machine has a network again: connections come back at once, not at their next try. */
+/** Notifies the main process when the network is back, so that it reconnects immediately. */
 function useNetworkReturn(): void {
   useEffect(() => {
     const onOnline = () => {
-      // Without an engine the page says so itself; nothing else could be done about it here.
+      // Safe to ignore: the page already shows a banner if the engine is unreachable.
       engine.call('host.online', {}).catch(() => undefined)
     }
     window.addEventListener('online', onOnline)
@@ -70,7 +70,7 @@ function LinkRequest({ request, open }: LinkRequestProps) {
   const isDone = useRef(false)
   const close = useCallback(() => answered(request.id), [request.id])
   useEffect(() => {
-    // Decided once: a context that opens meanwhile does not pull the dialog away.
+    // Resolve only once, so that the dialog stays open if the context opens in the meantime.
     if (list === null || sessions === null || isDone.current) return
     isDone.current = true
     const isOpen = (id: string) => sessions.some(({ context, phase }) => context === id && phase !== 'closed')

@@ -5,7 +5,7 @@ const OperationDialog = lazy(async () => ({
   default: (await import('#renderer/features/operations/index.ts')).OperationDialog,
 }))
 
-/** The dialog of the operation that was chosen. */
+/** Shows the dialog for the requested operation. */
 export function OperationDialogs() {
   const asked = useOperationQuestion()
   if (asked === null) return null

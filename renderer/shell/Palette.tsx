@@ -14,7 +14,7 @@ export interface PaletteProps extends PaletteSource {
   readonly onClose: () => void
 }
 
-/** Goes to a kind by any of its names, an object, a context, or does an action. */
+/** The command palette. Searches kinds, objects, contexts and actions. */
 export function Palette({ onClose, ...source }: PaletteProps) {
   return (
     <ModalOverlay
@@ -75,7 +75,7 @@ function Search({ onClose, ...source }: PaletteProps) {
           placeholder="Search objects, run a command, or paste an error"
           autoComplete="off"
           spellCheck={false}
-          // biome-ignore lint/a11y/noAutofocus: the one field of a dialog that was asked for
+          // biome-ignore lint/a11y/noAutofocus: this is the only input in a modal dialog
           autoFocus
           value={text}
           onPaste={event => insert(event, event.clipboardData.getData('text'))}

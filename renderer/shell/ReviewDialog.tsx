@@ -5,7 +5,7 @@ const PlanReview = lazy(async () => ({
   default: (await import('#renderer/features/writes/index.ts')).PlanReview,
 }))
 
-/** The plan that somebody asked to have reviewed, over whatever is in front. */
+/** Shows the plan that is awaiting review in a modal dialog. */
 export function ReviewDialog() {
   const plan = useReview()
   if (plan === null) return null

@@ -36,7 +36,7 @@ import { viewOf } from './viewRegistry.ts'
 import { useWindowIndex } from './windowLayout.ts'
 import './views.tsx'
 
-/** The frame: contexts on the left, the navigation of one, its tabs and views, the status line. */
+/** The app layout: context rail, sidebar, tabs, views and status bar. */
 export function Shell() {
   const address = useAddress()
   const connection = useEngineConnection()
@@ -112,7 +112,7 @@ export function Shell() {
   )
 }
 
-/** The window and the browser's tab name the context in front. */
+/** Shows the active context in the window title. */
 function useDocumentTitle(context: string | null): void {
   const name = useContextEntry(context ?? '')?.label
   useEffect(() => {
@@ -120,7 +120,7 @@ function useDocumentTitle(context: string | null): void {
   }, [name])
 }
 
-/** Theme and density as attributes of the root, which the tokens follow. */
+/** Sets the theme and density attributes on the root element, which select the CSS tokens. */
 function useAppearance(): void {
   const settings = useSettings()
   const theme = settings?.theme ?? 'system'
@@ -133,7 +133,7 @@ function useAppearance(): void {
 
 let hasLooked = false
 
-/** On a machine without any kubeconfig the sample cluster opens by itself, once. */
+/** Opens the sample cluster at startup if the machine has no kubeconfig. */
 function useSampleWithoutKubeconfig(open: ReturnType<typeof useOpenContext>['open']): void {
   const list = useContextList()
   const address = useAddress()

@@ -22,7 +22,7 @@ import { runningForwards, runningTerminals } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import styles from './StatusLine.module.css'
 
-/** What holds right now: how live the view is, its size and pace, what the connection does. */
+/** Shows the current list's watch status, row count and change rate, and connection statistics. */
 export function StatusLine({ address }: { readonly address: Address }) {
   const context = 'context' in address ? address.context : null
   const announcement = useAnnouncement()
@@ -37,7 +37,7 @@ export function StatusLine({ address }: { readonly address: Address }) {
   )
 }
 
-/** What keeps the context from being changed. */
+/** Indicates that the context is read-only or simulated. */
 function Guard({ context }: { readonly context: ContextId }) {
   const entry = useContextEntry(context)
   if (entry === null) return null
@@ -46,7 +46,7 @@ function Guard({ context }: { readonly context: ContextId }) {
   return entry.isProtected ? <span>read-only</span> : null
 }
 
-/** What runs in the dock, wherever one is; each count opens it there. */
+/** Counts running terminals and port forwards in all contexts. Each count opens the dock. */
 function DockCounts() {
   const terminals = runningTerminals(useTerminals())
   const forwards = runningForwards(useForwards())
@@ -106,7 +106,7 @@ function OneContext({ context, address }: { readonly context: ContextId; readonl
 
 function List({ facts, isDump }: { readonly facts: ListFacts; readonly isDump: boolean }) {
   const { matching, total, changesPerSecond, liveness } = facts
-  // Without the engine nothing is live, whatever was said last.
+  // The last reported status is stale once the engine disconnects.
   const isCutOff = useEngineConnection().status !== 'ready'
   return (
     <>
@@ -162,7 +162,7 @@ function paceText(changesPerSecond: number): string {
 
 interface LivenessWordsProps {
   readonly liveness: Liveness
-  /** Of files: nothing of it is live, and what is not in it was not refused. */
+  /** A snapshot is never live, and a missing kind is not an access error. */
   readonly isDump: boolean
 }
 

@@ -14,18 +14,18 @@ export const TabBar = memo(function TabBar({ context }: { readonly context: Cont
   const titleOf = useTabTitles(context)
   const list = useRef<HTMLElement>(null)
   const hasTabs = addresses.length > 0
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the tab in front comes into sight when it changes
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll the active tab into view when it changes
   useEffect(() => {
     const bar = list.current
     if (bar === null) return
-    // The whole tab, with the mark that closes it.
+    // Scroll the parent element so that the close button is visible too.
     const show = () =>
       bar
         .querySelector('[aria-current]')
         ?.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     show()
     const observer = new ResizeObserver(show)
-    // Tabs grow when their titles come.
+    // Tabs grow when their titles load.
     for (const element of [bar, ...bar.children]) observer.observe(element)
     return () => observer.disconnect()
   }, [active, context, hasTabs, addresses[active]])
@@ -61,7 +61,7 @@ interface TabProps {
   readonly title: TabTitle
 }
 
-/** Carries the place of the tab that is dragged. */
+/** The drag data is the tab's index. */
 const dragType = 'application/x-gatehouse-tab'
 
 function Tab({ context, address, index, count, isActive, isPreview, title: { title, detail } }: TabProps) {
@@ -72,7 +72,7 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
     if (to < 0 || to >= count) return
     moveTabTo(context, index, to)
     announce(`Moved ${title} to position ${to + 1} of ${count}`)
-    // Moving an element takes the focus from it in some browsers.
+    // Some browsers blur an element when it moves.
     requestAnimationFrame(() => link.current?.focus())
   }
   const close = () => closeTabAt(context, index)
@@ -96,7 +96,7 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
     setMenuAt({ x: left, y: bottom })
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: takes what is dropped; the keyboard moves tabs by the link inside
+    // biome-ignore lint/a11y/noStaticElementInteractions: drop target only; the link inside handles the keyboard
     <div
       className={`${styles.tab} ${isActive ? styles.active : ''} ${isTarget ? styles.target : ''}`}
       onDragOver={event => {
@@ -193,7 +193,7 @@ interface AllTabsProps {
   readonly titleOf: (address: string) => TabTitle
 }
 
-/** All tabs in a menu, for those that do not fit on the line. */
+/** Lists all tabs in a menu, including those that overflow the bar. */
 function AllTabs({ context, addresses, active, titleOf }: AllTabsProps) {
   const entries: readonly MenuEntry[] = addresses.map((address, index) => {
     const { title, detail } = titleOf(address)

@@ -16,7 +16,7 @@ export interface TopBarProps {
   readonly onSearch: () => void
 }
 
-/** The context in front, the door to the palette, and how the connection stands. */
+/** Shows the active context, the command palette button and the connection status. */
 export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBarProps) {
   return (
     <header className={styles.bar}>
@@ -110,7 +110,7 @@ interface ConnectionWords {
 
 const engineAway: ConnectionWords = { text: 'disconnected from Gatehouse', meaning: 'bad' }
 
-/** A dump is no connection: it is there, or it is not. */
+/** Snapshots have a load status rather than a connection status. */
 function dumpWords(session: SessionState | null): ConnectionWords {
   switch (session?.phase) {
     case 'ready':

@@ -19,7 +19,7 @@ import { useFocusAsLeft } from './useFocusAsLeft.ts'
 import styles from './ViewHost.module.css'
 import { viewOf } from './viewRegistry.ts'
 
-/** The view of the address in front, and behind it those that were there lately. */
+/** Renders the active view, and keeps recently used views mounted but hidden. */
 export function ViewHost({ address }: { readonly address: Address }) {
   const open = useOpenIdentities()
   const kept = useKeptViews(
@@ -37,7 +37,7 @@ interface KeptPlaceProps {
   readonly isActive: boolean
 }
 
-/** A view that stays. Drawn again only when its own address changes, or it comes to the front. */
+/** Re-renders only when its own address or active state changes. */
 const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps) {
   const place = useRef<HTMLDivElement>(null)
   useFocusAsLeft(place, isActive)
@@ -87,7 +87,7 @@ function InContext({ address }: { readonly address: ContextAddress }) {
   const list = useContextList()
   const entry = useContextEntry(address.context)
   const session = useSession(address.context)
-  // Once connected, the views stay and say themselves how old they are.
+  // After the first connection, views stay mounted and report stale data themselves.
   const wasReady = useRef(false)
   if (session?.phase === 'ready') wasReady.current = true
   if (list === null) return null
@@ -98,7 +98,7 @@ function InContext({ address }: { readonly address: ContextAddress }) {
     if (isClosed) wasReady.current = false
     if (!wasReady.current) return <ConnectionView entry={entry} session={session} />
   }
-  // One and the same list while contexts join it: what has the focus in it stays.
+  // Keep the same element tree when contexts are merged into a list, to preserve focus.
   return (
     <>
       {!isMerged && entry !== null && <ConnectionBanner entry={entry} session={session} />}
@@ -107,12 +107,12 @@ function InContext({ address }: { readonly address: ContextAddress }) {
   )
 }
 
-/** A list of several contexts shows those that are connected, and says itself how the others stand. */
+/** A multi-context list displays each context's connection status itself. */
 function isMergedList(address: ContextAddress): boolean {
   return address.view === 'list' && address.query.merged.length > 0
 }
 
-/** In place of the views of a context that left its kubeconfig. */
+/** Shown if the context was removed from its kubeconfig. */
 function NoSuchContext({ context }: { readonly context: ContextId }) {
   const forget = () => {
     closeContext(context)

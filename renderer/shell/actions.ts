@@ -25,7 +25,7 @@ import {
 } from './tabStore.ts'
 import { defaultAddress, navViews, type View } from './viewRegistry.ts'
 
-/** Actions of the palette that hold for the frame, and those for the context in front. */
+/** Returns the global palette actions and those for the active context. */
 export function actionItems(context: ContextId | null, showKeys: () => void): readonly PaletteItem[] {
   const general = [
     action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
@@ -96,7 +96,7 @@ function write(context: ContextId, title: string): void {
   openEditor({ context, ref: null, text: '', title }).catch(announceError)
 }
 
-/** Compare, with the current object or kind as one side. */
+/** Returns a Compare URL with the current object or kind as one side. */
 function compareCurrent(context: ContextId): string | null {
   const address = currentAddress()
   if (address.view === 'object' && address.context === context)
@@ -106,7 +106,7 @@ function compareCurrent(context: ContextId): string | null {
   return addressOf.compare(context, { tab: 'kind', kind: [group, version, resource].join('/') })
 }
 
-/** Closes a context and takes it off the rail. Its tabs are kept for the next time it is opened. */
+/** Closes a context and removes it from the rail. Its tabs are restored when it is reopened. */
 export function closeContext(context: ContextId): void {
   leaveRail(context)
   ask('contexts.close', context)
@@ -114,12 +114,12 @@ export function closeContext(context: ContextId): void {
   if ('context' in address && address.context === context) navigate(addressOf.contexts())
 }
 
-/** What can be done with the rows of the list in front. */
+/** Returns the row actions of the active list. */
 function rowActions(): readonly PaletteItem[] {
   return listActions().map(({ title, aliases, run }) => action(title, aliases, run))
 }
 
-/** Calls a method that takes the context alone; a failure is said on the status line. */
+/** Errors are shown in the status bar. */
 export function ask(
   method: 'contexts.retry' | 'contexts.close' | 'resources.refresh',
   context: ContextId,

@@ -90,7 +90,7 @@ describe('the link of a view', () => {
       '#/c/%2Fb%23dev/pipeline?op=delete&kind=apps%2Fv1%2Fdeployments&ns=shop',
       'gatehouse://c/%2Fb%23dev/pipeline?op=delete&kind=apps%2Fv1%2Fdeployments&ns=shop',
     ],
-    // Another context has the id of this one for its name.
+    // Another context's name equals this context's ID.
     ['#/c/%2Fa%23prod', 'gatehouse://c/prod'],
   ])('%s is %s', (text, link) => expect(linkFor(text)).toBe(link))
 

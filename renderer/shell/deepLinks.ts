@@ -2,18 +2,15 @@ import { type Address, formatAddress, parseAddress } from '#renderer/routing/ind
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** What a link from outside leads to. */
+/** The result of resolving an external link. */
 export type LinkOutcome =
-  /** Everything it needs is open: the page goes there. */
+  /** No context needs to be opened, so the app can navigate immediately. */
   | { readonly type: 'go'; readonly address: string }
-  /** A context would be opened, or one of several of that name: the person is asked. */
+  /** The context is closed or its name is ambiguous, so the user must confirm. */
   | { readonly type: 'ask'; readonly candidates: readonly ContextEntry[]; readonly address: Address }
   | { readonly type: 'nowhere'; readonly name: string | null }
 
-/**
- * A context in a link is an id of this machine, or a name that works on others too.
- * @param isOpen whether a context is open already
- */
+/** Resolves a deep link. Its context may be a local ID or a portable context name. */
 export function followLink(
   text: string,
   contexts: readonly ContextEntry[],
@@ -32,7 +29,7 @@ export function followLink(
   return { type: 'ask', candidates, address: kept }
 }
 
-/** Further contexts of a merged list stay out of it unless they are open: only one is asked for. */
+/** Drops closed contexts from a merged list, because the user confirms only the primary context. */
 function withoutClosed<A extends Address>(address: A, isOpen: (context: ContextId) => boolean): A {
   if (address.view !== 'list') return address
   return { ...address, query: { ...address.query, merged: address.query.merged.filter(isOpen) } }

@@ -1,7 +1,7 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** The worst severity that is found, and how often. */
+/** The highest severity among the findings, and its count. */
 export interface FindingBadge {
   readonly meaning: Meaning | undefined
   readonly count: number
@@ -11,7 +11,7 @@ export interface FindingBadge {
 
 const order = ['high', 'medium', 'low', 'info'] as const
 
-/** What is good to know is no reason to look. */
+/** Informational findings do not produce a badge. */
 export function worstOf(
   findings: readonly { readonly severity: (typeof order)[number] }[],
 ): FindingBadge | null {

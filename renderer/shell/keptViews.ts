@@ -1,26 +1,23 @@
 import { useRef } from 'react'
 import { type Address, identityOf } from '#renderer/routing/index.ts'
 
-/** A view that stays in the document. */
+/** A view that stays mounted while hidden. */
 export interface KeptView {
   readonly identity: string
   readonly address: Address
 }
 
-/** Views that stay as they were while another is in front: coming back costs nothing. */
+/** The number of recent views to keep mounted, so that switching back is instant. */
 const mostKept = 8
-/** Contexts whose last view stays besides, so that each of them is found as it was left. */
+/** The last view of this many contexts also stays mounted. */
 const mostContexts = 20
 
-/** A kept view with the count of visits at its last one: a higher count is more recent. */
+/** `lastVisit` is a sequence number. Higher values are more recent. */
 export interface UsedView extends KeptView {
   readonly used: number
 }
 
-/**
- * Which views stay: the latest ones, and the latest of each context. In the order given, so that
- * no element moves.
- */
+/** Keeps the most recent views and each context's last view. Preserves order so that no DOM node moves. */
 export function keptViews(views: readonly UsedView[]): readonly UsedView[] {
   const latest = [...views].sort((a, b) => b.used - a.used)
   const kept = new Set(latest.slice(0, mostKept))
@@ -35,8 +32,8 @@ export function keptViews(views: readonly UsedView[]): readonly UsedView[] {
 }
 
 /**
- * The present view and those that stay behind it.
- * @param open identities of the tabs that are open: a view whose tab was closed does not stay
+ * Returns the active view and the cached views.
+ * @param openTabs Identities of the open tabs. Views of closed tabs are evicted.
  */
 export function useKeptViews(address: Address, open: ReadonlySet<string>): readonly KeptView[] {
   const kept = useRef<readonly UsedView[]>([])

@@ -13,7 +13,7 @@ export class LayoutGuard {
     this.#read = read
   }
 
-  /** @param reason of the settings problem, if there is one */
+  /** @param reason The settings problem's reason, or undefined if there is no problem. */
   problemChanged(reason: string | undefined): void {
     this.#cancelRead?.()
     this.#cancelRead = undefined

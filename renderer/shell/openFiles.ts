@@ -2,14 +2,17 @@ import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 
-/** Lists the contexts of kubeconfig files. @throws AppError of the first that cannot be added */
+/**
+ * Adds kubeconfig files and shows the Contexts page.
+ * @throws AppError for the first file that cannot be added
+ */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
   for (const path of paths) await engine.call('contexts.addPath', { path })
   navigate(addressOf.contexts())
   announce(paths.length === 1 ? `Added ${paths[0]}` : `Added ${paths.length} files`)
 }
 
-/** Asks for paths with the system's dialog and does something with them; a failure is said. */
+/** Shows the native file dialog and passes the selection to `onPick`. Errors appear in the status bar. */
 export function pickAnd(
   title: string,
   what: 'files' | 'folder' | 'filesOrFolders',

@@ -1,9 +1,9 @@
-/** The kept ones in their order, then those that came since in theirs; each once. */
+/** Returns the saved elements in order, followed by any new elements, without duplicates. */
 export function keptOrder<T>(kept: readonly T[], present: readonly T[]): readonly T[] {
   return [...new Set([...kept, ...present])]
 }
 
-/** The list with one element at another place; the same list when nothing moves. */
+/** Moves an element to a new index. Returns the same array if nothing moves. */
 export function moved<T>(list: readonly T[], from: number, to: number): readonly T[] {
   const place = Math.min(list.length - 1, Math.max(0, to))
   const element = list[from]
@@ -12,8 +12,9 @@ export function moved<T>(list: readonly T[], from: number, to: number): readonly
 }
 
 /**
- * What is kept once some came and others went. Only what changed counts: something that is being
- * taken away may be present for a moment longer, and something kept need not be present at all.
+ * Applies the additions and removals between `previous` and `current` to the saved order. Only the difference
+ * is applied, because a removed element may linger in `current`, and a saved element may never have been in
+ * it.
  */
 export function afterChange<T>(
   kept: readonly T[],

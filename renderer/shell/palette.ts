@@ -1,16 +1,16 @@
 import { matchScore } from '#renderer/components/ui/index.ts'
 import type { SearchHit } from '#shared/ipc/index.ts'
 
-/** Something that the palette can do or go to. */
+/** A command or navigation target in the palette. */
 export interface PaletteItem {
   readonly id: string
   readonly group: 'Causes' | 'Contexts' | 'Kinds' | 'Objects' | 'Views' | 'Actions'
   readonly title: string
-  /** Behind the title: the API group, the namespace, the file. */
+  /** Shown after the title, such as the API group, namespace or file. */
   readonly detail: string
-  /** Other words that find it: short names, the singular. */
+  /** Additional search terms, such as short names and the singular. */
   readonly aliases: readonly string[]
-  /** What stands behind the title finds it too, but after all that is called so. */
+  /** Also searches `detail`. These matches rank below name matches. */
   readonly isFoundByDetail?: boolean
   /** Set for objects, which the search has already matched and ranked. */
   readonly object?: { readonly match: SearchHit['match']; readonly contextName: string }
@@ -36,7 +36,7 @@ export function rank(item: Omit<PaletteItem, 'id' | 'run'>, text: string): numbe
 
 const groupOrder: readonly PaletteItem['group'][] = ['Kinds', 'Objects', 'Contexts', 'Views', 'Actions']
 
-/** The best items, best first; equally good ones by group, shorter titles before longer ones. */
+/** Returns the top matches, sorted by score, then group, then title length. */
 export function bestItems(
   items: readonly PaletteItem[],
   text: string,

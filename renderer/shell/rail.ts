@@ -11,18 +11,18 @@ import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { afterChange, keptOrder, moved } from './order.ts'
 
-/** A context that stands on the rail. */
+/** A context shown in the rail. */
 export interface RailPlace {
   readonly context: ContextId
-  /** Null when it is not open: it was left open when Gatehouse ended, and keeps its tabs. */
+  /** Null if the context is not open, such as one restored from the previous session. */
   readonly session: SessionState | null
-  /** Null when no kubeconfig names it any more. */
+  /** Null if the context is no longer in any kubeconfig. */
   readonly entry: ContextEntry | null
 }
 
 const none: readonly ContextId[] = []
 
-/** The contexts of the rail in the reader's order; those that were left open wait to be opened. */
+/** Returns the rail's contexts in the user's order, including restored ones that are not open yet. */
 export function useRail(): readonly RailPlace[] {
   const kept = useSettings()?.rail ?? none
   const sessions = useSessions()
@@ -35,7 +35,7 @@ export function useRail(): readonly RailPlace[] {
     ).flatMap(context => {
       const session = open.find(one => one.context === context) ?? null
       const listed = list?.contexts.find(({ id }) => id === context) ?? null
-      // An open context that left its file keeps the name it had.
+      // An open context keeps its last entry after it is removed from the kubeconfig.
       const change = session?.entryChange
       const entry = listed ?? (change?.type === 'gone' ? change.entry : null)
       return session === null && entry === null ? [] : [{ context, session, entry }]
@@ -43,7 +43,7 @@ export function useRail(): readonly RailPlace[] {
   }, [kept, sessions, list])
 }
 
-/** Keeps contexts that are opened on the rail until they are closed, so that they are there after a restart. */
+/** Saves open contexts to the rail setting until they are closed, so that they survive a restart. */
 export function useRailKeeping(): void {
   const sessions = useSessions()
   const settings = useSettings()
@@ -57,7 +57,7 @@ export function useRailKeeping(): void {
   }, [sessions, settings])
 }
 
-/** Moves a context on the rail; `to` is its new place among those shown. */
+/** Moves a context to index `to` among the visible contexts. */
 export function moveOnRail(shown: readonly ContextId[], context: ContextId, to: number): void {
   const from = shown.indexOf(context)
   const next = moved(shown, from, to)
@@ -65,7 +65,6 @@ export function moveOnRail(shown: readonly ContextId[], context: ContextId, to: 
   keep(keptOrder(next, currentSettings()?.rail ?? none))
 }
 
-/** Takes a context off the rail. */
 export function leaveRail(context: ContextId): void {
   const rail = currentSettings()?.rail ?? none
   if (rail.includes(context)) keep(rail.filter(other => other !== context))

@@ -1,10 +1,10 @@
 import type { Meaning } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 
-/** How a context stands, for its tile. */
+/** The status shown on a context's tile. */
 export interface TileWords {
   readonly state: string
-  /** Trouble that the tile carries a badge for. */
+  /** Null if there is no problem to flag. */
   readonly badge: Meaning | null
 }
 

@@ -35,7 +35,7 @@ export function ListOfKind({ context, resource, query }: Extract<Address, { read
   return <ResourceListView context={context} resource={resource} kind={kind ?? null} query={query} />
 }
 
-/** The kind as the first of the open contexts has it: the list's own one may not be connected. */
+/** Looks up the resource in the first connected context, since the primary one may be disconnected. */
 function useKindInAny(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
   const sessions = useSessions()
   const ready = contexts.find(context =>

@@ -30,7 +30,6 @@ interface TabState {
 const store = create<TabState>()(() => ({ contexts: {}, replaced: [], isRestored: false }))
 const maxReplaced = 50
 
-/** Tabs are written down this long after a change, in milliseconds. */
 const saveDelay = 800
 
 export function useTabs(context: ContextId | null): ContextTabs {
@@ -87,7 +86,7 @@ export function lastAddress(context: ContextId, address: string): string {
   return withoutLinkedFilters(known.find(other => tabIdentity(other) === identity) ?? address)
 }
 
-/** Closed tabs of each context, the latest last. They end with the page. */
+/** Each context's closed tabs, most recent last. Not persisted. */
 const closed = new Map<ContextId, string[]>()
 const mostClosed = 30
 
@@ -96,7 +95,6 @@ function noteClosed(context: ContextId, before: ContextTabs, after: ContextTabs)
   closed.set(context, [...(closed.get(context) ?? []), ...gone].slice(-mostClosed))
 }
 
-/** Brings the tab that was closed last back to the front. */
 export function reopenClosedTab(context: ContextId): void {
   const address = closed.get(context)?.pop()
   if (address === undefined) announce('No closed tab to reopen')
@@ -106,18 +104,16 @@ export function reopenClosedTab(context: ContextId): void {
   }
 }
 
-/** Moves a tab to another place among those of its context. */
 export function moveTabTo(context: ContextId, index: number, to: number): void {
   setTabs(context, moveTab(tabsOf(store.getState(), context), index, to))
 }
 
-/** Moves the tab in front by one place. */
 export function moveActiveTab(context: ContextId, step: 1 | -1): void {
   const { active } = tabsOf(store.getState(), context)
   moveTabTo(context, active, active + step)
 }
 
-/** Closes the tabs beside one, or those to its right. */
+/** Closes all other tabs, or those to the right. */
 export function closeTabsBeside(context: ContextId, index: number, which: 'others' | 'right'): void {
   const before = tabsOf(store.getState(), context)
   const tabs = closeOthers(before, index, which)
@@ -131,7 +127,7 @@ export function closeOtherTabs(context: ContextId): void {
   closeTabsBeside(context, tabsOf(store.getState(), context).active, 'others')
 }
 
-/** Forgets the tabs of a context, e.g. of one that no kubeconfig names any more. */
+/** Discards a context's tabs, such as after its removal from the kubeconfig. */
 export function closeAllTabs(context: ContextId): void {
   setTabs(context, noTabs)
 }
@@ -145,7 +141,7 @@ export function closeTabAt(context: ContextId, index: number): void {
   navigate(tabs.addresses[tabs.active] ?? addressOf.contexts(), { replace: true })
 }
 
-/** Closes the tab in front, which has nothing to show any more, for the one before it: it was opened from there. */
+/** Closes the active tab and returns to the previous tab, from which it was opened. */
 export function leaveTab(context: ContextId, address: Address): void {
   const tabs = tabsOf(store.getState(), context)
   if (tabs.addresses[tabs.active] !== formatAddress(address)) return
@@ -158,14 +154,14 @@ export function closeActiveTab(context: ContextId): void {
   closeTabAt(context, tabsOf(store.getState(), context).active)
 }
 
-/** Brings the tab beside the one in front to the front. */
+/** Activates the next or previous tab. */
 export function stepTab(context: ContextId, step: 1 | -1): void {
   const { addresses, active } = tabsOf(store.getState(), context)
   const next = addresses[(active + step + addresses.length) % addresses.length]
   if (next !== undefined) navigate(next)
 }
 
-/** Restores the tabs of the last run, keeps them in step with where the app is, and writes them down. */
+/** Restores saved tabs, syncs them with navigation and saves changes. Returns true once restored. */
 export function useTabKeeping(address: Address, keep: boolean): boolean {
   const saved = useSavedLayout()
   const isRestored = store(state => state.isRestored)
@@ -189,7 +185,7 @@ export function useTabKeeping(address: Address, keep: boolean): boolean {
       timer = undefined
       write(store.getState().contexts)
     }
-    // A window that closes takes what was not written yet with it.
+    // Flush a pending save before the window closes.
     const saveNow = () => timer !== undefined && save()
     const unsubscribe = store.subscribe(() => {
       clearTimeout(timer)
@@ -218,10 +214,7 @@ function write(contexts: TabState['contexts']): void {
   saveLayout({ tabs: writable(contexts) })
 }
 
-/**
- * Tabs without what an address may not carry: earlier versions wrote texts into it that stay on their page now,
- * such as a whole Secret.
- */
+/** Removes sensitive text that earlier versions stored in URLs, such as Secret manifests. */
 function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
   return Object.fromEntries(
     Object.entries(contexts).map(([context, tabs]) => [

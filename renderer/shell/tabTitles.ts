@@ -29,24 +29,24 @@ export function comparedName({ tab, before, kind, path }: ComparePlace): string 
   return (tab === 'kind' ? kind : path).split('/').at(-1) ?? ''
 }
 
-/** The kind that is explained, or what is asked for. */
+/** Returns the selected kind or operation. */
 export function explorerDetail({ tab, kind, operation }: ExplorerPlace): string {
   return tab === 'schema'
     ? (kind.split('/').at(-1) ?? '')
     : operation.replace(/ .*\/(?=[^{])/, ' ').slice(0, 40)
 }
 
-/** An object by its name, pods by what selects them. */
+/** Returns the object's name or the label selector. */
 export function logTitle(target: LogTarget): string {
   return target.type === 'object' ? target.ref.name : target.labelSelector || 'All Pods'
 }
 
-/** Before discovery is read: `pods` is `Pods`. */
+/** Used until discovery has loaded: `pods` becomes `Pods`. */
 export function knownTitle(resource: string): string {
   return resource.slice(0, 1).toUpperCase() + resource.slice(1)
 }
 
-/** What tells a list from the plain one of its kind. */
+/** Summarizes a list's namespaces and contexts. */
 export function listDetail({
   namespaces,
   merged,

@@ -19,7 +19,7 @@ export interface CommandTargets {
   readonly closeOverlay: () => void
 }
 
-/** Carries out commands of the native menu, and keeps the menu told which of them make sense now. */
+/** Runs native menu commands and keeps the menu's enabled state up to date. */
 export function useCommands(targets: CommandTargets): (command: HostCommand) => void {
   useOffer(targets.context)
   const latest = useRef(targets)
@@ -31,7 +31,7 @@ export function useCommands(targets: CommandTargets): (command: HostCommand) => 
   }, [])
 }
 
-/** The palette and the cheat sheet give way to a command; a dialog that asks something does not. */
+/** Commands dismiss the palette and the cheat sheet, but are blocked by other dialogs. */
 const dialogs = '[role=dialog], [role=alertdialog]'
 
 function runCommand(command: HostCommand, targets: CommandTargets): void {
@@ -76,12 +76,12 @@ const always: readonly HostCommand[] = [
   'copyLink',
 ]
 
-/** Tells main what the menu can do whenever that may have changed: at another address, by other tabs, in the history. */
+/** Sends the enabled commands to the main process when the address, tabs or history change. */
 function useOffer(context: ContextId | null): void {
   const address = useAddress()
   const tabs = useTabs(context).addresses.length
   const name = useContextEntry(context ?? '')?.name ?? ''
-  // biome-ignore lint/correctness/useExhaustiveDependencies: where one can go changes with the address
+  // biome-ignore lint/correctness/useExhaustiveDependencies: back and forward availability depends on the address
   useEffect(() => {
     if (!isDesktop()) return
     const tell = () => {

@@ -1,21 +1,18 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
 import { create } from 'zustand'
 
-/** Counts the times that somebody was led to a view and means to go on there. */
+/** Counts explicit requests to focus the active view. */
 const views = create<{ readonly calls: number }>()(() => ({ calls: 0 }))
-/** Calls that a view has followed. */
 let followed = 0
 
-/** Gives the focus to the view in front, wherever it is now: a terminal of the dock keeps it otherwise. */
+/** Moves focus to the active view, even from a terminal in the dock. */
 export function callForView(): void {
   views.setState(({ calls }) => ({ calls: calls + 1 }))
 }
 
 /**
- * Gives the focus back to where it was in a view that comes to the front again. A view that is put
- * behind loses it, since nothing hidden can have it. A view where it never was gives it to the
- * button that asks for it, or takes it itself, so that Tab goes on in the view and not at the
- * beginning of the page.
+ * Restores focus when a view becomes active again, since hidden elements lose it. If the view never had
+ * focus, focuses its `data-takes-focus` element or its container, so that Tab starts inside the view.
  */
 export function useFocusAsLeft(place: RefObject<HTMLElement | null>, isActive: boolean): void {
   const last = useRef<HTMLElement | null>(null)
@@ -37,10 +34,10 @@ export function useFocusAsLeft(place: RefObject<HTMLElement | null>, isActive: b
       left.focus({ preventScroll: true })
     }
     take()
-    // What lies behind a dialog can have no focus before the dialog is gone, e.g. the palette that led here.
+    // Retry in the next frame: a closing dialog, such as the palette, may still trap focus.
     let frame = requestAnimationFrame(() => {
       take()
-      // The dialog gives the focus back in a frame of its own.
+      // The dialog restores its previous focus one frame later.
       if (isCalled) frame = requestAnimationFrame(take)
     })
     return () => {

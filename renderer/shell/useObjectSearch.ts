@@ -9,7 +9,7 @@ import { joinParts } from './tabTitles.ts'
 export interface ObjectSearch {
   /** Can belong to the previous text until `results` arrives. */
   readonly items: readonly PaletteItem[]
-  /** Null until the current text is answered. */
+  /** Null until the results for the current text arrive. */
   readonly results: SearchResults | null
   readonly error: string
   readonly contextName: (context: ContextId) => string

@@ -45,7 +45,7 @@ function takePageId(): string {
   return id
 }
 
-/** Holds the index under which this window saves its layout. */
+/** Tracks the index under which this window saves its layout. */
 export function useWindowIndex(): void {
   page ??= takePageId()
   const { value } = useStream('host.window', { page })

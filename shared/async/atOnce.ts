@@ -1,4 +1,4 @@
-/** Results in the order of the items, so many of them under way at once. */
+/** Maps items with at most `concurrency` calls in flight. Results keep the input order. */
 export async function mapAtOnce<Item, Result>(
   items: readonly Item[],
   atOnce: number,

@@ -4,7 +4,7 @@ export interface Backoff {
   readonly factor: number
   /** Upper bound of a delay in milliseconds, before jitter. */
   readonly maximum: number
-  /** Share of the delay that is random, 0 to 1: reconnects of many clients must not align. */
+  /** The randomized fraction of each delay, 0 to 1. Keeps clients from reconnecting in lockstep. */
   readonly jitter: number
 }
 

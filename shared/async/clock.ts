@@ -2,11 +2,11 @@ export interface Timer {
   cancel(): void
 }
 
-/** Time as a dependency: the date, durations and one-shot timers, all in milliseconds. */
+/** An injectable source of time and timers. All values are in milliseconds. */
 export interface Clock {
-  /** Since the epoch, for moments that are shown, stored or compared with dates. It may jump, and back too. */
+  /** Wall-clock time since the epoch. Can jump forward or backward. */
   now(): number
-  /** Since some moment of this run, for durations. Never goes back; may stand while the machine sleeps. */
+  /** Monotonic time for measuring durations. May pause while the machine sleeps. */
   elapsed(): number
   after(milliseconds: number, run: () => void): Timer
 }

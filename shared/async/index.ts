@@ -1,7 +1,4 @@
-/**
- * Flow of values through time: observable values, backoff with jitter, conflation.
- * Clocks and randomness are handed in, so that every rule can be tested without waiting.
- */
+/** Async utilities such as observables and backoff. Clocks and randomness are injected for testing. */
 export { mapAtOnce } from './atOnce.ts'
 export { type Backoff, backoffDelays } from './backoff.ts'
 export { bisect } from './bisect.ts'

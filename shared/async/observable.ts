@@ -1,14 +1,14 @@
 export type Unsubscribe = () => void
 
-/** A current value that tells when it is replaced. */
+/** A value that notifies subscribers when it changes. */
 export interface ReadonlyObservable<T> {
   get(): T
-  /** Calls `listener` after each change, not for the present value. */
+  /** Calls `listener` after each change, but not with the current value. */
   subscribe(listener: (value: T) => void): Unsubscribe
   readonly listenerCount: number
 }
 
-/** A value that others may watch. Setting the same value (`Object.is`) tells nobody. */
+/** Setting an identical value (`Object.is`) does not notify subscribers. */
 export class Observable<T> implements ReadonlyObservable<T> {
   #value: T
   readonly #listeners = new Set<(value: T) => void>()

@@ -1,6 +1,6 @@
 import type { Clock } from './clock.ts'
 
-/** Resolves after the time, or at once when the signal aborts or `wake` calls back. */
+/** Resolves after `delayMs`, or earlier if the signal aborts or the wake listener is called. */
 export function pause(
   clock: Clock,
   milliseconds: number,

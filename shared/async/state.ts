@@ -1,9 +1,9 @@
 import type { ReadonlyObservable } from './observable.ts'
 
 /**
- * Offers an observable as the source of a state stream (`OpenState` of the protocol): the present
- * value first, then the latest whenever it changed since the last `take`.
- * @param notify called when there may be something to take, the first time after this returned
+ * Adapts an observable to a state stream source. `take` returns the current value first, then the latest
+ * value if it has changed.
+ * @param notify called when a value may be available, never before this function returns
  */
 export function observeState<T>(
   source: ReadonlyObservable<T>,

@@ -20,7 +20,7 @@ import { parse } from './syntax/parser.ts'
 import { CelError, InvalidElement, type Result, ServerPanic, type Value } from './values/value.ts'
 
 export interface EnvironmentOptions {
-  /** Minor of the server’s release, e.g. 36; an expression may use what servers of it know. */
+  /** The Kubernetes minor version, such as 36, which determines the available features. */
   readonly minor: number
   readonly variables: ReadonlyMap<string, Type>
   readonly libraries: readonly Library[]
@@ -28,29 +28,29 @@ export interface EnvironmentOptions {
   readonly construct?: (type: Type, fields: ReadonlyMap<string, Value>) => Result
 }
 
-/** An expression ready to be run, or what is wrong with it. */
+/** A compiled expression, or its compile errors. */
 export interface Compiled {
   readonly source: string
   readonly issues: readonly Issue[]
-  /** The issues as the server words them; empty when there are none. */
+  /** The issues in the API server's format. Empty if there are none. */
   readonly message: string
   readonly type: Type
-  /** Absent where the text is no expression. */
+  /** Absent if parsing failed. */
   readonly expr?: Expr
   readonly checked?: Checked
   evaluate(options: EvaluateOptions): Evaluation
 }
 
 export interface CompileOptions {
-  /** Types that the whole expression may have; any where none is named. */
+  /** The allowed result types. Any type is allowed by default. */
   readonly returns?: readonly Type[]
 }
 
 export interface EvaluateOptions {
   readonly activation: Activation
-  /** Units of cost that may be spent; the server allows 1,000,000 an expression. */
+  /** Defaults to the API server's per-expression limit. */
   readonly costLimit?: number
-  /** Writes down the value of every node. */
+  /** Records the value of every node. */
   readonly trace?: boolean
   readonly isCancelled?: () => boolean
 }
@@ -58,11 +58,11 @@ export interface EvaluateOptions {
 export interface Evaluation {
   readonly result: Result
   readonly cost: number
-  /** Values by node id; empty unless asked for. */
+  /** Values by node ID. Empty unless tracing is enabled. */
   readonly trace: ReadonlyMap<number, Observed>
 }
 
-/** What one expression may cost on the server. */
+/** The API server's cost limit for one expression. */
 export const perExpressionLimit = 1_000_000
 
 const simpleTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
@@ -80,7 +80,7 @@ const simpleTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
   ['google.protobuf.Duration', types.duration],
 ])
 
-/** Functions that the language itself has, in every release. */
+/** The CEL standard library, available in every Kubernetes version. */
 export const standardFunctions: readonly FunctionDefinition[] = [
   ...operatorLibrary,
   ...conversionLibrary,
@@ -88,7 +88,7 @@ export const standardFunctions: readonly FunctionDefinition[] = [
   ...timeLibrary,
 ]
 
-/** What libraries and a release decide, whatever the variables are. */
+/** The part of an environment that depends only on the libraries and the version. */
 interface Language {
   readonly functions: FunctionTable
   readonly named: ReadonlyMap<string, Type>
@@ -96,7 +96,7 @@ interface Language {
   readonly macros: ReadonlySet<MacroFamily>
 }
 
-/** By list of libraries: every policy has an environment, and thousands of them have the same. */
+/** Cached by library list, because thousands of policies can share the same one. */
 const languages = new WeakMap<readonly Library[], Map<number, Language>>()
 
 function languageOf(given: readonly Library[], minor: number): Language {
@@ -130,7 +130,7 @@ function readLanguage(given: readonly Library[], minor: number): Language {
   }
 }
 
-/** Compiles expressions as a server of one release does. */
+/** Compiles expressions like the API server of a given version. */
 export class Environment {
   readonly #options: EnvironmentOptions
   readonly #functions: FunctionTable
@@ -154,7 +154,7 @@ export class Environment {
     }
   }
 
-  /** Never throws: what is wrong with an expression is part of the answer. */
+  /** Reports errors in the result instead of throwing. */
   compile(source: string, options: CompileOptions = {}): Compiled {
     try {
       const expr = parse(source, { macros: this.#macros, optionalSyntax: this.#options.minor >= 28 })
@@ -204,7 +204,7 @@ export class Environment {
   }
 }
 
-/** What is wrong with the type of a whole expression, in the server’s words; null when nothing is. */
+/** Returns the API server's error if the result type is not allowed, or null. */
 function wrongResult(type: Type, wanted: readonly Type[]): string | null {
   if (wanted.length === 0 || wanted.some(one => one.kind === 'dyn' || isSameType(one, type))) return null
   const [only] = wanted

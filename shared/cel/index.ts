@@ -1,8 +1,6 @@
 /**
- * The expression language of Kubernetes (CEL) as its API server has it: `Environment` compiles an
- * expression for a server of some release and evaluates it under the server’s cost limits, with the
- * server’s words for what is wrong; `explain` tells which values decided. The libraries and variables of
- * policies are in `kubernetes/`.
+ * A CEL implementation that matches the Kubernetes API server, including its cost limits and error messages.
+ * `Environment` compiles and evaluates expressions, and `explain` shows which values determined a result.
  */
 export { types, typeText } from './check/types.ts'
 export { type Compiled, Environment, perExpressionLimit } from './environment.ts'

@@ -12,9 +12,8 @@ import { guessedDefaults } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
 /**
- * Replays changes on the value they were computed from; the value itself stays as it is. Throws
- * when a path does not lead where it should: the changes then belong to another value. `shape`
- * must be the one they were computed with.
+ * Returns a copy of `value` with the changes applied. `value` and `shape` must be the ones the changes were
+ * computed from. Throws if a path does not resolve.
  */
 export function applyChanges(
   value: unknown,
@@ -27,7 +26,7 @@ export function applyChanges(
 
 interface Pending {
   readonly change: Change
-  /** Steps that remain from here. */
+  /** The remaining path, relative to the current value. */
   readonly rest: FieldPath
 }
 
@@ -97,7 +96,7 @@ function byFirstStep(pending: readonly Pending[]): readonly { element: PathEleme
   return [...groups.values()]
 }
 
-/** Items by the text of their element; the elements that changes use tell which fields are keys. */
+/** Indexes items by path element. The key fields are inferred from `elements`. */
 function indexItems(
   list: readonly unknown[],
   elements: readonly PathElement[],

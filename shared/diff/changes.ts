@@ -2,8 +2,8 @@ import type { FieldPath, PathElement } from '#shared/kube/index.ts'
 import type { DiffItem, DiffNode } from './compare.ts'
 
 /**
- * One difference at a path. Lists without keys change as a whole. `index` is an item's place in
- * the list that holds it, null for a field.
+ * A difference at a path. Unkeyed lists change as a whole. `index` is the item's position in its list, or
+ * null for a field.
  */
 export type Change =
   | {
@@ -19,7 +19,7 @@ export type Change =
       readonly index: number | null
     }
   | { readonly kind: 'changed'; readonly path: FieldPath; readonly before: unknown; readonly after: unknown }
-  /** The items that both lists have stand in another order; `path` is the list's. */
+  /** The items common to both lists were reordered. `path` refers to the list. */
   | {
       readonly kind: 'moved'
       readonly path: FieldPath
@@ -27,7 +27,7 @@ export type Change =
       readonly after: readonly PathElement[]
     }
 
-/** The differences in the order of the YAML. Empty when nothing differs. */
+/** Flattens a diff tree into changes, in YAML order. */
 export function changesOf(node: DiffNode): readonly Change[] {
   const changes: Change[] = []
   collect(node, [], null, changes)

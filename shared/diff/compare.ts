@@ -5,13 +5,13 @@ import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 import { orderNames, presentNames } from './yaml.ts'
 
-/** Two values laid over each other. */
+/** A node in the structural diff of two values. */
 export type DiffNode =
   | {
       readonly type: 'same'
       readonly before: unknown
       readonly after: unknown
-      /** False where they differ in defaults or spellings that were overlooked. */
+      /** False if the values differ only in ignored defaults or notation. */
       readonly isIdentical: boolean
     }
   | { readonly type: 'added'; readonly after: unknown }
@@ -27,9 +27,9 @@ export type DiffNode =
       readonly type: 'items'
       readonly before: readonly unknown[]
       readonly after: readonly unknown[]
-      /** False: items are paired for display only; the list changes as a whole. */
+      /** If false, items are paired for display only and the list changes as a whole. */
       readonly isKeyed: boolean
-      /** The common items stand in another order. */
+      /** Whether the items common to both lists changed order. */
       readonly isReordered: boolean
       readonly items: readonly DiffItem[]
     }
@@ -40,20 +40,20 @@ export interface DiffField {
 }
 
 export interface DiffItem {
-  /** By key or value where the list has such; else the index in the later list, or the earlier. */
+  /** The item's key or value in a keyed list; otherwise its new index, or its old one if removed. */
   readonly element: PathElement
-  /** Index in the earlier and the later list; null where it is absent. */
+  /** The item's index in the old and new list; null if absent from that list. */
   readonly from: number | null
   readonly to: number | null
   readonly node: DiffNode
 }
 
 export interface CompareOptions {
-  /** What the kind's schema says; without it, lists whose items all carry a name pair by it. */
+  /** The kind's schema. Without it, list items are paired by name if they all have one. */
   readonly shape?: Shape
-  /** Defaults to overlook: fields that only one side has and that hold what the server would fill in. */
+  /** A field present on only one side is ignored if it has its default value. */
   readonly defaults?: readonly DefaultRule[]
-  /** Quantities, and numbers that may be text, are the same in every spelling. */
+  /** Compares quantities and int-or-string fields by value, ignoring notation. */
   readonly isByValue?: boolean
 }
 
@@ -62,18 +62,17 @@ interface Walk {
   readonly isByValue: boolean
 }
 
-/** The way to a place from the inside out: longer paths cost no copies. */
+/** A path stored as a linked list from leaf to root, so extending it does not copy. */
 interface Place {
   readonly outer: Place | null
   readonly name: string
-  /** Steps from the root. */
   readonly depth: number
 }
 
-/** Levels that are compared one by one; a server takes 10,000, which no call stack does. */
+/** Recursion limit. The API server accepts 10,000 levels, which would overflow the stack. */
 const deepest = 500
 
-/** Compares two values; key order never counts, types always do (`1` is not `"1"`, null not absent). */
+/** Diffs two values, ignoring key order. `1` differs from `"1"`, and null from an absent field. */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
   const walk: Walk = { defaults: options.defaults ?? null, isByValue: options.isByValue ?? false }
   return compareValues(before, after, options.shape ?? unknownShape, null, true, walk)

@@ -5,22 +5,21 @@ import { withoutIgnored } from './ignore.ts'
 import { withoutServerFields } from './normal.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
-/** What a comparison of two objects overlooks. */
 export interface Overlooked {
-  /** What the server or a controller sets by itself, status included. */
+  /** Ignore fields set by the API server or controllers, including status. */
   readonly serverFields: boolean
-  /** Defaults that only one side has. */
+  /** Ignore default values present on only one side. */
   readonly defaults: boolean
-  /** Paths as `parseIgnored` reads them. */
+  /** Paths to ignore, in `parseIgnorePath` syntax. */
   readonly paths: readonly string[]
 }
 
-/** Name of a kind in the rules that are kept: without its version, which changes. */
+/** The key for a kind in saved ignore rules. Omits the version, which can change. */
 export function kindKey({ group, resource }: Pick<Resource, 'group' | 'resource'>): string {
   return group === '' ? resource : `${group}/${resource}`
 }
 
-/** What rules overlook in one kind; their paths stand by `kindKey`, those of all kinds under the empty name. */
+/** Returns the rules for one kind. `paths` is keyed by `kindKey`; `''` applies to all kinds. */
 export function overlookedIn(
   {
     paths,
@@ -31,7 +30,7 @@ export function overlookedIn(
   return { ...switches, paths: [...new Set(['', kind].flatMap(each => ownValue(paths, each) ?? []))] }
 }
 
-/** Two objects laid over each other by value, without what is overlooked. */
+/** Diffs two objects by value, skipping ignored fields. */
 export function compareObjects(
   before: KubeObject,
   after: KubeObject,
@@ -45,7 +44,7 @@ export function compareObjects(
   })
 }
 
-/** What counts of an object; managedFields never do. */
+/** Removes ignored fields. `managedFields` is always removed. */
 export function comparedPart(object: KubeObject, { serverFields, paths }: Overlooked): unknown {
   return withoutIgnored(serverFields ? withoutServerFields(object) : object, [
     'metadata.managedFields',

@@ -2,9 +2,9 @@ import { canonical } from './normal.ts'
 import type { Shape } from './shape.ts'
 
 /**
- * A value that the server fills in where the field is absent. `*` stands for any one step, a
- * leading `**` for any number of them. OpenAPI does not hold these for the built-in kinds; they
- * come from the `defaults.go` files of kubernetes/pkg/apis.
+ * A default that the API server sets on an absent field. `*` matches one path segment, and a leading `**` any
+ * number. OpenAPI omits these for built-in kinds; they come from the `defaults.go` files in
+ * kubernetes/pkg/apis.
  */
 export interface DefaultRule {
   readonly path: readonly string[]
@@ -84,12 +84,11 @@ const byKind: ReadonlyMap<string, readonly DefaultRule[]> = new Map([
   ['Service', serviceRules],
 ])
 
-/** What the server fills in for a kind, as far as it is known. */
 export function defaultsOfKind(kind: string): readonly DefaultRule[] {
   return byKind.get(kind) ?? []
 }
 
-/** True when the value is what the schema or a rule says the server puts there by itself. */
+/** Whether the value equals the default from the schema or a matching rule. */
 export function isDefaulted(
   value: unknown,
   path: readonly string[],

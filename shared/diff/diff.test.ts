@@ -9,7 +9,7 @@ import { withoutServerFields } from './normal.ts'
 import { shapeOfSchema } from './shape.ts'
 import { printYaml } from './yaml.ts'
 
-/** Mulberry32: small, seeded, good enough to vary shapes. */
+/** Mulberry32, a small seeded PRNG. */
 function randomSource(seed: number): () => number {
   let state = seed
   return () => {

@@ -1,20 +1,20 @@
 import { isMapping, isScalar, ownValue } from '#shared/kube/index.ts'
 import { guessedDefaults } from './pairing.ts'
 
-/** One step of a path that is left out: whether it means a field (by name) or an item (by index). */
+/** Matches one path segment: a field by name or a list item by index. */
 type Step = (place: string | number, value: unknown) => boolean
 
 const longest = 1000
 const inQuotes = String.raw`"(?:[^"\\]|\\.)*"`
-/** `name=web`; without a name it is the item itself. */
+/** Matches `name=web`. An empty name refers to the item itself. */
 const keyForm = String.raw`([\w-]*)=(${inQuotes}|[^\]",]*)`
 const stepForm = new RegExp(
   String.raw`^(?:\.?(?<name>[A-Za-z_][\w-]*)|\.\*|\[(?:\*|(?<quoted>${inQuotes})|(?<index>\d+)|(?<keys>${keyForm}(?:,${keyForm})*))\])`,
 )
 
 /**
- * Reads a path that comparisons leave out, in the form in which paths are shown: `metadata.annotations["a/b"]`,
- * `spec.containers[name=web].image`; `[*]` stands for every item or field. Null where it is none.
+ * Parses a path such as `metadata.annotations["a/b"]` or `spec.containers[name=web].image`. `[*]` matches
+ * every item or field. Returns null if invalid.
  */
 export function parseIgnored(text: string): readonly Step[] | null {
   if (text.length > longest) return null
@@ -56,7 +56,7 @@ function unquoted(text: string): string {
   }
 }
 
-/** The value without what stands at the paths; paths that are none count for nothing. */
+/** Returns a copy of the value without the given paths. Invalid paths are skipped. */
 export function withoutIgnored<T>(value: T, paths: readonly string[]): T {
   return paths.reduce<unknown>((rest, path) => {
     const steps = parseIgnored(path)
@@ -64,7 +64,7 @@ export function withoutIgnored<T>(value: T, paths: readonly string[]): T {
   }, value) as T
 }
 
-/** Undefined where nothing is left: a mapping that held only what is left out equals one that is absent. */
+/** Returns undefined if nothing remains, so a map of only ignored fields equals an absent one. */
 function without(value: unknown, [isMeant, ...rest]: readonly Step[]): unknown {
   if (isMeant === undefined) return undefined
   if (typeof value !== 'object' || value === null) return value

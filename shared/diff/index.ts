@@ -1,8 +1,8 @@
 /**
- * Structural, schema-aware comparison of two objects. `compare` pairs fields by name and list
- * items by key into one tree; `changesOf` reads it as path-addressed changes that `applyChanges`
- * can replay; `diffLines` reads it as two columns of YAML. `printYaml` prints an object as
- * kubectl does, safe for readers of YAML 1.1 and 1.2 alike.
+ * Structural, schema-aware object diffs. `compare` builds a diff tree, pairing fields by name and list items
+ * by key. `listChanges` flattens the tree into changes that `applyChanges` can replay, and `diffLines`
+ * renders it as side-by-side YAML. `printYaml` prints an object like kubectl, in a form that is safe for both
+ * YAML 1.1 and 1.2 parsers.
  */
 export {
   /** @public the way back of `changesOf`; merges of edits build on it */

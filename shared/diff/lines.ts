@@ -4,33 +4,33 @@ import { type LinePath, writeField, writeItem, type YamlLine, yamlLines } from '
 import { yamlKey } from './yamlScalar.ts'
 
 export interface DiffSide {
-  /** From 1, in the print of that side. */
+  /** 1-based line number on this side. */
   readonly number: number
   readonly text: string
 }
 
-/** One row of a two-column view; a side is null where the other has a line of its own. */
+/** A row of a side-by-side diff. One side is null if the line exists only on the other. */
 export interface DiffRow {
   readonly kind: 'same' | 'changed' | 'added' | 'removed'
   readonly before: DiffSide | null
   readonly after: DiffSide | null
 }
 
-/** Rows `from` up to, not including, `to`. */
+/** The rows in the range [from, to). */
 export interface DiffSegment {
   readonly type: 'rows' | 'fold'
   readonly from: number
   readonly to: number
 }
 
-/** Both values as YAML side by side, paired as the comparison paired them. */
+/** Renders a diff tree as side-by-side YAML. */
 export function diffLines(node: DiffNode): readonly DiffRow[] {
   const writer = new RowWriter()
   writer.root(node)
   return writer.rows
 }
 
-/** Two texts side by side as they are written, line by line. */
+/** Renders a side-by-side line diff of two strings. */
 export function diffTexts(before: string, after: string): readonly DiffRow[] {
   const linesOf = (whole: string): readonly YamlLine[] =>
     whole === ''
@@ -44,10 +44,7 @@ export function diffTexts(before: string, after: string): readonly DiffRow[] {
   return writer.rows
 }
 
-/**
- * Splits rows so that long unchanged runs fold away, with `context` unchanged rows kept around
- * each change. Runs that would hide fewer than four rows stay open.
- */
+/** Folds unchanged runs, keeping `context` rows around each change. A fold hides at least 4 rows. */
 export function foldUnchanged(rows: readonly DiffRow[], context = 3): readonly DiffSegment[] {
   const segments: DiffSegment[] = []
   let shownFrom = 0
@@ -72,7 +69,7 @@ export function foldUnchanged(rows: readonly DiffRow[], context = 3): readonly D
   return segments
 }
 
-/** What stands before the next line of each side: `- ` where an item begins, spaces after it. */
+/** The prefix for each side's next line: `- ` at the start of an item, otherwise indentation. */
 interface Leads {
   before: string
   after: string
@@ -82,7 +79,7 @@ type Write = (lead: string, lines: YamlLine[]) => void
 
 type OpenNode = Extract<DiffNode, { type: 'fields' | 'items' }>
 
-/** True when both sides have lines below; `{}` and `[]` stand on the line of their key. */
+/** Whether both sides span multiple lines. `{}` and `[]` are printed inline. */
 function isOpen(node: DiffNode): node is OpenNode {
   if (node.type !== 'fields' && node.type !== 'items') return false
   return [node.before, node.after].every(
@@ -169,14 +166,14 @@ class RowWriter {
     else this.replaced(before, after)
   }
 
-  /** `key:` of a field that both sides have; its lead may differ when items were added before it. */
+  /** Writes the `key:` line of a common field. Prefixes can differ if items were added before it. */
   #header(label: string, indent: string, leads: Leads): void {
     this.#same([{ text: leads.before + label, path: null }], [{ text: leads.after + label, path: null }])
     leads.before = indent
     leads.after = indent
   }
 
-  /** Equal on both sides, or present on one only and overlooked as a default. */
+  /** Writes lines that are equal, or present on one side only as an ignored default. */
   #same(before: readonly YamlLine[], after: readonly YamlLine[]): void {
     for (let index = 0; index < Math.max(before.length, after.length); index++)
       this.#push('same', before[index], after[index])

@@ -116,7 +116,7 @@ it.each([
   expect(merge(base, mine, theirs)).toEqual([merged, conflicts])
 })
 
-/** A repeatable source of numbers (mulberry32). */
+/** Mulberry32, a small seeded PRNG. */
 function drawn(seed: number): () => number {
   let state = seed
   return () => {

@@ -10,7 +10,7 @@ import { isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
-/** A place that both changed, differently. A value is absent where that side has none. */
+/** A path that both sides changed differently. A side is omitted if it has no value there. */
 export interface MergeConflict {
   readonly path: FieldPath
   readonly base?: unknown
@@ -19,10 +19,10 @@ export interface MergeConflict {
 }
 
 export interface Merged {
-  /** Mine stays where both changed a place. */
+  /** Conflicts resolve to `mine`. */
   readonly merged: unknown
   readonly conflicts: readonly MergeConflict[]
-  /** Places that come from theirs. */
+  /** Paths whose value comes from `theirs`. */
   readonly taken: readonly FieldPath[]
 }
 
@@ -37,13 +37,12 @@ interface Walk {
   readonly taken: FieldPath[]
 }
 
-/** Levels that are merged one by one; what lies deeper changes as a whole. Each level looks at all below it. */
+/** Deeper values are merged atomically, because each level compares its entire subtree. */
 const deepest = 32
 
 /**
- * Merges two versions that began as `base`. Mappings merge by field, lists by the keys of their items; what
- * has neither changes as a whole. A place conflicts where both changed it and not to the same; quantities and
- * numbers that may be text are the same by value.
+ * Merges two versions of `base`. Maps merge by field, keyed lists by item key, and other values atomically.
+ * Quantities and int-or-string fields are compared by value.
  */
 export function mergeThreeWay({
   shape = unknownShape,
@@ -60,7 +59,8 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, walk: Walk): unkno
     if (side === 'theirs') walk.taken.push(path)
     return sides[side]
   }
-  // As written first: to some fields `"80"` is a name and `80` a port, so a spelling gives way only to a change.
+  // Compare literally first: `"80"` can be a port name and `80` a port number, so a change of notation is
+  // kept unless the other side changed the value.
   const changed = changedSide(sides, unknownShape)
   if (changed !== null) return take(changed)
   if (path.length < deepest) {
@@ -77,7 +77,7 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, walk: Walk): unkno
   return mine
 }
 
-/** The side that has all that was changed; null where each has a change of its own. */
+/** Returns the side that contains all changes, or null if the sides diverge. */
 function changedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'theirs' | null {
   if (isSame(mine, theirs, shape)) return 'mine'
   if (isSame(base, mine, shape)) return 'theirs'
@@ -101,7 +101,7 @@ function mergeFields(
   return Object.fromEntries(merged)
 }
 
-/** Null where the items have no keys: such a list changes as a whole. */
+/** Returns null for unkeyed lists, which are merged atomically. */
 function mergeItems(
   base: readonly unknown[],
   mine: readonly unknown[],
@@ -117,7 +117,6 @@ function mergeItems(
     pairItems(mine, theirs, pairing),
   ]
   if (!toMine.isKeyed || !toTheirs.isKeyed || !across.isKeyed) return null
-  /** Items by their keys, in the order of their list. */
   const itemOf = (list: readonly unknown[], pairs: typeof across.pairs, side: 'from' | 'to') =>
     new Map(
       pairs
@@ -140,7 +139,7 @@ function mergeItems(
   })
 }
 
-/** Whether mine put the items that were there before into another order. */
+/** Whether `mine` reordered the items it shares with `base`. */
 function orderOf(
   base: readonly unknown[],
   mine: readonly unknown[],
@@ -151,7 +150,10 @@ function orderOf(
   return kept.some((from, index) => index > 0 && from < (kept[index - 1] ?? 0))
 }
 
-/** Both sides' items: in the order of mine where that changed it, else in that of theirs, with the others after their predecessor. */
+/**
+ * Uses the order of `mine` if it was reordered, otherwise that of `theirs`. Keys found only on the other side
+ * are inserted after their predecessor.
+ */
 function inOrder(
   mine: readonly string[],
   theirs: readonly string[],
@@ -168,7 +170,7 @@ function inOrder(
   return ['', ...first].flatMap(key => [...(key === '' ? [] : [key]), ...(followers.get(key) ?? [])])
 }
 
-/** By value, and without recursion: a server takes more levels than a call stack. */
+/** Deep equality. Iterative because the API server accepts nesting that would overflow the stack. */
 function isSame(...first: [one: unknown, other: unknown, shape: Shape]): boolean {
   const open = [first]
   for (let next = open.pop(); next !== undefined; next = open.pop()) {

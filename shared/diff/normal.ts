@@ -2,7 +2,7 @@ import { isMapping, isScalar, type KubeObject, quantityNumber } from '#shared/ku
 import type { Shape } from './shape.ts'
 import { presentNames } from './yaml.ts'
 
-/** Text that is equal for equal values whatever the order of their fields, and however deep they are. */
+/** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */
 export function canonical(whole: unknown): string {
   let text = ''
   for (const open = [whole]; open.length > 0; ) {
@@ -19,12 +19,12 @@ export function canonical(whole: unknown): string {
   return text
 }
 
-/** Whether two single values are spellings of one: `500m` and `0.5` of a quantity, `80` and `"80"` of a port. */
+/** Whether two scalars differ only in notation, such as `500m` and `0.5`, or `80` and `"80"`. */
 export function isRespelt(one: unknown, other: unknown, { sameness }: Shape): boolean {
   if (sameness === 'text' || !isScalar(one) || !isScalar(other)) return false
   if (String(one) === String(other)) return true
   if (sameness !== 'quantity') return false
-  // To 15 digits: 700 thousandths are not the double that 0.7 is.
+  // Round to 15 digits, because `700m` and `0.7` parse to different doubles.
   const [left, right] = [one, other].map(each => quantityNumber(String(each))?.toPrecision(15))
   return left !== undefined && left === right
 }
@@ -42,7 +42,7 @@ const serverAnnotations: ReadonlySet<string> = new Set([
   'deployment.kubernetes.io/revision',
 ])
 
-/** The object without what the server or a controller sets by itself, status included. */
+/** Removes fields set by the API server or controllers, including status. */
 export function withoutServerFields(object: KubeObject): KubeObject {
   const { status: _status, ...rest } = object
   if (!isMapping(object.metadata)) return rest as KubeObject
@@ -57,7 +57,7 @@ export function withoutServerFields(object: KubeObject): KubeObject {
   return { ...rest, metadata } as unknown as KubeObject
 }
 
-/** The same with its status: without what every write changes, and that nobody asks about. */
+/** Like `withoutServerFields`, but keeps status. */
 export function withoutBookkeeping(object: KubeObject): KubeObject {
   const { status } = object
   return { ...withoutServerFields(object), ...(status === undefined ? {} : { status }) }

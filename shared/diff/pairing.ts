@@ -16,8 +16,8 @@ export interface PairedItems {
 }
 
 /**
- * Key fields to try, in this order, where no schema tells: the merge keys of the built-in kinds.
- * All items of both lists must carry them, without a repetition in either list.
+ * Merge keys of the built-in kinds, tried in order when there is no schema. A key applies only if every item
+ * has it and it is unique within each list.
  */
 const guesses: readonly (readonly string[])[] = [
   ['name'],
@@ -30,10 +30,10 @@ const guesses: readonly (readonly string[])[] = [
   ['ip'],
   ['id'],
 ]
-/** Key fields that may be left out where keys are guessed. */
+/** Defaults for omitted key fields when keys are guessed. */
 export const guessedDefaults: ReadonlyMap<string, string> = new Map([['protocol', 'TCP']])
 
-/** Pairs the items of two lists, in the order of the later one; removed items keep their place. */
+/** Pairs the items of two lists in the order of `after`. Removed items keep their position. */
 export function pairItems(
   before: readonly unknown[],
   after: readonly unknown[],
@@ -75,7 +75,7 @@ function valueElement(item: unknown): PathElement | null {
   return isScalar(item) ? { value: item } : null
 }
 
-/** Null when an item has no element or two of one list have the same. */
+/** Returns null if an item has no key or a list has duplicate keys. */
 function pairByElement(
   before: readonly unknown[],
   after: readonly unknown[],
@@ -118,7 +118,7 @@ function elementsOf(
   return found
 }
 
-/** Equal items by their longest common order; between those, items of one kind side by side. */
+/** Pairs equal items by longest common subsequence, then the rest by position if their types match. */
 function sequencePairs(before: readonly unknown[], after: readonly unknown[]): readonly ItemPair[] {
   const anchors = alignSequences(before.map(canonical), after.map(canonical))
   const pairs: ItemPair[] = []

@@ -1,44 +1,44 @@
 import { type Fields, isMapping, isScalar, type Scalar } from '#shared/kube/index.ts'
 
-/** How the items of two lists belong together. */
+/** How the items of two lists are matched. */
 export type ListPairing =
   | {
       readonly type: 'map'
       readonly keys: readonly string[]
-      /** Values of key fields that an item leaves out. */
+      /** Defaults for omitted key fields. */
       readonly defaults: ReadonlyMap<string, Scalar>
     }
   | { readonly type: 'set' }
   /** Replaced as a whole. */
   | { readonly type: 'atomic' }
 
-/** What a schema says of one place of an object. Every answer may be "nothing known". */
+/** Schema information for one path in an object. Any of it can be unknown. */
 export interface Shape {
   field(name: string): Shape
   item(): Shape
-  /** Null when the schema says nothing, so that the items themselves must tell. */
+  /** Returns null if the schema specifies no pairing; it is then inferred from the items. */
   pairing(): ListPairing | null
   /**
-   * How server-side apply merges a list: by the list type alone, and as a whole where none is given.
-   * Source: apimachinery, pkg/util/managedfields, which reads no patch strategies.
+   * How server-side apply merges the list: by list type only, defaulting to atomic. See apimachinery's
+   * pkg/util/managedfields, which ignores patch strategies.
    */
   appliedPairing(): ListPairing
   /** A mapping that is owned and replaced as a whole (`x-kubernetes-map-type: atomic`). */
   readonly isAtomicMap: boolean
-  /** True for a field that the schema names itself; entries of a map of any keys are none. */
+  /** Whether the field is declared in `properties`. False for `additionalProperties` entries. */
   hasField(name: string): boolean
-  /** What makes two different texts equal. */
+  /** How scalar values are compared. */
   readonly sameness: 'text' | 'quantity' | 'intOrString'
   /** The default the schema declares, or undefined. */
   defaultValue(): unknown
   readonly description: string
-  /** Type in words, e.g. `string`, `list of object`, `integer (int32)`; empty when unknown. */
+  /** A display type such as `string`, `list of object` or `integer (int32)`; empty if unknown. */
   readonly type: string
 }
 
 const atomic: ListPairing = { type: 'atomic' }
 
-/** Stands where no schema is known. */
+/** The fallback when no schema is available. */
 export const unknownShape: Shape = {
   field: () => unknownShape,
   item: () => unknownShape,
@@ -52,15 +52,15 @@ export const unknownShape: Shape = {
   type: '',
 }
 
-/** A schema with everything it refers to, by the names that its references end with. */
+/** A root schema and all schemas it references, keyed by the last segment of their `$ref`. */
 export interface SchemaSet {
   readonly root: string
   readonly schemas: Readonly<Record<string, unknown>>
 }
 
 /**
- * Reads an OpenAPI v3 schema as the API server publishes it: `x-kubernetes-list-type` with
- * `x-kubernetes-list-map-keys`, and `x-kubernetes-patch-merge-key` where the type is not given.
+ * Builds a `Shape` from an OpenAPI v3 schema. Lists pair by `x-kubernetes-list-type` and
+ * `x-kubernetes-list-map-keys`, falling back to `x-kubernetes-patch-merge-key`.
  */
 export function shapeOfSchema(schema: SchemaSet): Shape {
   const known = new Map<unknown, Shape>()
@@ -76,7 +76,7 @@ export function shapeOfSchema(schema: SchemaSet): Shape {
   return resolve(Object.hasOwn(schema.schemas, schema.root) ? schema.schemas[schema.root] : null)
 }
 
-/** @param outer the node that referred to `target`; its extensions and description count first. */
+/** @param outer the node that references `target`; its extensions and description take precedence */
 function shapeOf(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
   const extension = (name: string): unknown => outer[name] ?? target[name]
   const properties = isMapping(target.properties) ? target.properties : null
@@ -120,9 +120,8 @@ function listTypeOf(extension: (name: string) => unknown, item: () => Shape): Li
   return type === 'set' || type === 'atomic' ? { type } : null
 }
 
-/** Names of the two types whose values have several spellings, as every server publishes them. */
 function samenessOf(target: Fields, outer: Fields): Shape['sameness'] {
-  // In custom resources a quantity is known by the pattern that controller-gen writes for it.
+  // In CRDs, a quantity is recognized by the pattern that controller-gen generates.
   if (typeof target.pattern === 'string' && target.pattern.includes('[KMGTPE]i')) return 'quantity'
   if (target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string') return 'intOrString'
   return referenceOf(outer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
@@ -137,7 +136,7 @@ function mapPairing(keys: readonly string[], item: Shape): ListPairing {
   return { type: 'map', keys, defaults }
 }
 
-/** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */
+/** Resolves `$ref`, including one wrapped in a single-element `allOf` to attach a default. */
 export function dereference(node: unknown, schema: SchemaSet): Fields | null {
   let current = node
   for (let step = 0; step < 16; step++) {

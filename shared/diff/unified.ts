@@ -1,9 +1,8 @@
 import { alignSequences } from './align.ts'
 
-/** Unchanged lines around each change. */
 const around = 3
 
-/** A unified diff of two texts, as `diff -u` prints it; empty where they are equal. */
+/** Returns the lines of a `diff -u` style diff, or an empty array if the inputs are equal. */
 export function unifiedDiff(
   before: string,
   after: string,
@@ -23,7 +22,7 @@ export function unifiedDiff(
 interface Row {
   readonly mark: ' ' | '-' | '+'
   readonly text: string
-  /** Lines before this one on each side. */
+  /** 0-based line indices in the old and new text. */
   readonly old: number
   readonly next: number
 }

@@ -1,7 +1,7 @@
 import { isMapping } from '#shared/kube/index.ts'
 import { quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'
 
-/** Where a line belongs, from the inside out: cheap to keep for every line of a large object. */
+/** A path as a linked list from leaf to root, cheap enough to store for every line. */
 export interface LinePath {
   readonly parent: LinePath | null
   readonly element: string | number
@@ -18,7 +18,6 @@ const leading = ['apiVersion', 'kind', 'metadata']
 export const maxImplicitKeyLength = 1024
 const trailing = ['status']
 
-/** Names of an object's fields that hold something, in the order of `orderNames`. */
 function orderedFields(value: Readonly<Record<string, unknown>>, isRoot: boolean): readonly string[] {
   return orderNames(presentNames(value), isRoot)
 }
@@ -28,8 +27,8 @@ export function presentNames(value: Readonly<Record<string, unknown>>): string[]
 }
 
 /**
- * Field names as kubectl shows them: sorted, so that two prints of one object are equal; at the
- * root what identifies the object comes first and its status last. Sorts in place.
+ * Sorts field names like kubectl, for stable output. At the root, `apiVersion`, `kind` and `metadata` come
+ * first and `status` last. Mutates `names`.
  */
 export function orderNames(names: string[], isRoot: boolean): readonly string[] {
   names.sort()
@@ -42,7 +41,7 @@ export function orderNames(names: string[], isRoot: boolean): readonly string[] 
   ]
 }
 
-/** The whole value as YAML text with a newline at its end. */
+/** Serializes a value as YAML with a trailing newline. */
 export function printYaml(value: unknown): string {
   return `${yamlLines(value)
     .map(line => line.text)
@@ -57,7 +56,7 @@ export function yamlLines(value: unknown): readonly YamlLine[] {
   return lines
 }
 
-/** Appends the lines of one field. `lead` stands before the first line, `indent` before others. */
+/** Appends a field. The first line starts with `prefix`, the rest with `indent`. */
 export function writeField(
   name: string,
   value: unknown,
@@ -143,8 +142,8 @@ function writeScalar(
 }
 
 /**
- * A text of several lines as a literal block, or null when only quotes keep it exact: carriage
- * returns, tabs at a line's start, a first line that begins with a space, control characters.
+ * Formats a multiline string as a literal block. Returns null if only quoting preserves it, e.g. with
+ * carriage returns, leading whitespace or control characters.
  */
 function blockLines(text: string): { readonly header: string; readonly lines: readonly string[] } | null {
   if (!text.includes('\n') || /^[\s]/.test(text) || quotedString(text, true)) return null

@@ -1,22 +1,22 @@
 /**
- * Words that YAML 1.1 or 1.2 reads as something else than a string: kubectl and Helm read 1.1,
- * most other tools 1.2, so a string that looks like either's boolean, null or number is quoted.
+ * Plain scalars that YAML 1.1 or 1.2 does not parse as strings. kubectl and Helm use 1.1 and most other tools
+ * 1.2, so strings are quoted for both.
  */
 const words = /^(?:~|null|true|false|yes|no|on|off|y|n|<<|=)$/i
 const number =
   /^[-+]?(?:0b[-+]?[01_]+|0o?[0-7_]+|0x[\da-f_]+|\d[\d_]*(?::[0-5]?\d)*(?:\.[\d_]*)?(?:e[-+]?\d+)?|\.[\d_]+(?:e[-+]?\d+)?|e[-+]?\d+|\.inf|\.nan|\.)$/i
 const date = /^\d{4}-\d{1,2}-\d{1,2}/
-/** Characters that begin something else than a plain scalar. */
+/** Indicator characters, which cannot start a plain scalar. */
 const indicator = /^[-?:,[\]{}#&*!|>'"%@`\s]/
 const unsafeInside = /: |:$| #|\s$|\t/
 /**
- * What must be escaped: control characters, line separators, byte order marks, lone surrogates
- * and the non-characters that YAML does not call printable.
+ * Characters that must be escaped: control characters, line separators, byte order marks, lone surrogates and
+ * noncharacters.
  */
 const special = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]|[\ud800-\udfff]/
 const surrogatePair = /[\ud800-\udbff][\udc00-\udfff]/g
 
-/** True when the string must stand in double quotes; `isBlock` when its lines form a block. */
+/** Set `isBlock` if the string would otherwise be printed as a literal block. */
 export function quotedString(text: string, isBlock = false): boolean {
   if (hasSpecial(text)) return true
   if (isBlock) return false
@@ -28,7 +28,7 @@ export function quotedString(text: string, isBlock = false): boolean {
     indicatorNeedsQuotes(text) ||
     unsafeInside.test(text) ||
     number.test(text) ||
-    // The API server's reader drops underscores wherever they stand in a number.
+    // The API server's YAML parser ignores underscores anywhere in a number.
     (/^[-+.\d]/.test(text) && number.test(text.replaceAll('_', ''))) ||
     date.test(text) ||
     text.startsWith('---') ||
@@ -41,13 +41,13 @@ function hasSpecial(text: string): boolean {
   return special.test(text.replace(surrogatePair, ''))
 }
 
-/** `-x`, `?x` and `:x` are plain; every other indicator, and these alone or before a space, are not. */
+/** `-`, `?` and `:` can start a plain scalar unless they are alone or followed by a space. */
 function indicatorNeedsQuotes(text: string): boolean {
   if (!indicator.test(text)) return false
   return !/^[-?:][^\s,[\]{}]/.test(text)
 }
 
-/** Any value without fields or items on one line. */
+/** Formats a scalar or an empty collection on one line. */
 export function yamlScalar(value: unknown): string {
   if (value === null || value === undefined) return 'null'
   if (typeof value === 'string') return quotedString(value) ? doubleQuoted(value) : value

@@ -1,42 +1,42 @@
 /**
- * Expected failures as data. An `AppError` crosses the protocol unchanged and says what
- * happened, where, and what can be done; a bug is thrown as any other `Error`.
+ * Categories of expected failures. An `AppError` is serializable and crosses the IPC boundary unchanged. Bugs
+ * are thrown as plain `Error`s.
  */
 export type AppErrorKind =
-  | 'denied' // 403: the user may not do this
-  | 'gone' // 404 or 410: the object, kind or version is not there any more
+  | 'denied' // 403
+  | 'gone' // 404 or 410: the object, kind or version no longer exists
   | 'conflict' // 409
-  | 'invalid' // 400, 422: the request itself is wrong
-  | 'loginNeeded' // 401 after one renewal, or credentials could not be had
-  | 'unreachable' // no answer: DNS, TCP, TLS, timeout, connection lost
+  | 'invalid' // 400 or 422
+  | 'loginNeeded' // 401 after one refresh, or credentials are unavailable
+  | 'unreachable' // DNS, TCP or TLS failure, timeout or lost connection
   | 'throttled' // 429
-  | 'serverFault' // 5xx, or an answer that cannot be read
+  | 'serverFault' // 5xx or a malformed response
   | 'badConfig' // a kubeconfig or settings entry that cannot be used
   | 'notOpen' // the context has not been opened
   | 'cancelled'
-  | 'internal' // a mistake of ours; the log has the details
+  | 'internal' // a bug in Gatehouse; see the log for details
 
 export interface AppErrorBody {
   readonly kind: AppErrorKind
-  /** One or two plain sentences: what, where, what to do. Never holds a credential. */
+  /** A user-facing message: what failed, where, and what to do. Never contains credentials. */
   readonly message: string
-  /** Id of the context it happened in. */
+  /** ID of the context in which the error occurred. */
   readonly context?: string
-  /** What was asked for, e.g. `list pods in namespace shop`. */
+  /** The failed operation, e.g. `list pods in namespace shop`. */
   readonly resource?: string
-  /** HTTP status, where the server answered. */
+  /** The HTTP status code, if the server responded. */
   readonly status?: number
   /** `reason` of the server's Status object. */
   readonly reason?: string
-  /** Details, one line each: the server's causes, a plugin's stderr. */
+  /** Detail lines, such as Status causes or a plugin's stderr. */
   readonly causes?: readonly string[]
-  /** Texts of the `Warning` headers that came with the answer. */
+  /** The response's `Warning` headers. */
   readonly warnings?: readonly string[]
-  /** Name under which the server's audit log has the request. */
+  /** The request's ID in the API server's audit log. */
   readonly auditId?: string
   /** With status 429: the UID of the FlowSchema that the request matched. */
   readonly flowSchema?: string
-  /** Seconds until a retry makes sense (Retry-After); absent when a retry is pointless. */
+  /** The Retry-After delay; absent if the error is not retryable. */
   readonly retryAfterSeconds?: number
 }
 
@@ -54,21 +54,20 @@ export function isAppError(error: unknown): error is AppError {
   return error instanceof AppError
 }
 
-/** True for an abort of ours (`AbortController.abort`) and for `AppError` of kind `cancelled`. */
+/** Whether the error is an `AbortError` or an `AppError` of kind `cancelled`. */
 export function isCancelled(error: unknown): boolean {
   if (error instanceof AppError) return error.body.kind === 'cancelled'
   return error instanceof Error && error.name === 'AbortError'
 }
 
-/** `reason` of an answer about a kind that a dump holds nothing of: what it lacks says nothing of the cluster. */
+/** The error `reason` for a kind missing from a snapshot. The kind may still exist in the cluster. */
 export const notInDump = 'NotInDump'
 
-/** True where it is not the cluster that has none of a kind, but the dump that holds none. */
 export function isNotInDump(error: AppErrorBody | null | undefined): boolean {
   return error?.reason === notInDump
 }
 
-/** Closes a discriminated union: the compiler refuses a case that was forgotten. */
+/** Makes the compiler check that a switch is exhaustive. */
 export function assertNever(value: never): never {
   throw new Error(`unexpected value: ${JSON.stringify(value)}`)
 }

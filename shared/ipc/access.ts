@@ -20,13 +20,13 @@ const accessQuery = z.strictObject({
   name: text,
   /** Empty for any namespace, and `*` for the cluster scope. */
   namespace: text,
-  /** As `parseSubject` accepts it. Empty for the current user. */
+  /** In `parseSubject` syntax. Empty for the current user. */
   subject: text,
 })
 
 export type AccessQuery = z.infer<typeof accessQuery>
 
-/** An access review. `skipped`: a snapshot, or too many subjects. `failed`: usually, reviews are forbidden. */
+/** A review is `skipped` for snapshots or too many subjects. `failed` usually means forbidden. */
 export interface AccessReview {
   readonly state: 'allowed' | 'denied' | 'pending' | 'failed' | 'skipped'
   readonly reason: string
@@ -45,23 +45,23 @@ export interface AllowedSubject extends SubjectGrants {
   /** The verbs of all scopes. */
   readonly verbs: readonly string[]
   readonly scopes: readonly AllowedScope[]
-  /** A Kubernetes component that only default bindings allow. */
+  /** True for a Kubernetes component that is granted access only by default bindings. */
   readonly isDefault: boolean
   readonly review: AccessReview
 }
 
 export interface WhoCanAnswer {
   readonly type: 'whoCan'
-  /** Has the first verb, and a namespace if any of the verbs is authorized in one. */
+  /** Uses the first verb. Includes a namespace if any verb is authorized per namespace. */
   readonly request: AccessRequest
   readonly subjects: readonly AllowedSubject[]
   /** Why the API server's decisions may differ from RBAC. */
   readonly disagreements: readonly string[]
   /** Reviews that failed, and unknown verbs. */
   readonly warnings: readonly string[]
-  /** Which RoleBindings count for a cluster-scoped resource, and whether other verbs can read a Secret. */
+  /** Hints on which RoleBindings apply to a cluster-scoped resource and which verbs expose Secrets. */
   readonly notes: readonly string[]
-  /** True if discovery does not list the resource, which is usually a typing mistake. */
+  /** True if discovery does not list the resource, usually because of a typo. */
   readonly isUnknownResource: boolean
   readonly isReviewing: boolean
 }
@@ -70,7 +70,7 @@ export interface PermissionsAnswer {
   readonly type: 'permissions'
   readonly identity: Subject
   readonly rules: readonly ScopedRule[]
-  /** Whether a permission that no rule has is known to be absent. */
+  /** Whether `rules` is exhaustive. */
   readonly isComplete: boolean
   /** True if the API server reported the rules, because RBAC objects are unreadable. */
   readonly isFromReview: boolean
@@ -101,21 +101,21 @@ export interface RisksAnswer {
 export interface FlowAnswer {
   readonly type: 'flow'
   readonly schemas: readonly (Omit<FlowSchemaRow, 'rules'> & { readonly limit: string })[]
-  /** Null if no FlowSchema matches. A string says what the question lacks. */
+  /** Null if no FlowSchema matches, or an error message if the query is incomplete. */
   readonly match: { readonly name: string; readonly rule: number } | string | null
 }
 
 export type AccessAnswer = WhoCanAnswer | PermissionsAnswer | RequestAnswer | RisksAnswer | FlowAnswer
 
 export interface AccessState {
-  /** The query that `answer` belongs to. */
+  /** The query that produced `result`. */
   readonly query: AccessQuery
   readonly sources: readonly SourceNote[]
   /** Roles and bindings that could not be fully evaluated. */
   readonly malformed: readonly string[]
   /** Every subject that a binding names. */
   readonly subjects: readonly RbacSubject[]
-  /** Null while loading. A string says why there is no answer. */
+  /** Null while loading, or an error message on failure. */
   readonly answer: AccessAnswer | string | null
 }
 

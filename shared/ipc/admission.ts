@@ -22,122 +22,119 @@ export type {
   WebhookInventory,
 }
 
-/** Longest YAML of one object that a request may bring, in characters: what the server takes. */
+/** Maximum manifest length in characters, matching the API server's request size limit. */
 const longestObject = 3_145_728
 
 const traceQuestion = z.strictObject({
   operation: z.enum(['CREATE', 'UPDATE', 'DELETE', 'CONNECT']),
   /**
-   * Of an update: it is sent as a patch or an apply of which `object` is the result. It is authorized as
-   * `patch` then, and creates what is not there, as an apply does, for which `create` is asked as well.
+   * For UPDATE: `object` is the result of a patch or apply. The request is authorized as `patch`. Like an
+   * apply, it creates a missing object, which also requires `create`.
    */
   isPatch: z.literal(true).optional(),
   resource,
   /** Empty for the resource itself. */
   subresource: z.string().max(253),
-  /** Empty for what is in no namespace. */
+  /** Empty for cluster-scoped resources. */
   namespace: z.string().max(253),
-  /** Empty where the object names itself, or nothing is named. */
+  /** Empty if the name comes from the manifest or the request has none. */
   name: z.string().max(253),
   object: z.discriminatedUnion('type', [
-    /** Only kind, operation and namespace are chosen. */
+    /** Only the kind, operation and namespace are specified. */
     z.strictObject({ type: z.literal('unknown') }),
-    /** As the cluster has it: sent again unchanged, or deleted. */
+    /** The live object, resubmitted unchanged or deleted. */
     z.strictObject({ type: z.literal('stored') }),
     /** YAML or JSON of one object. */
     z.strictObject({ type: z.literal('text'), text: z.string().max(longestObject) }),
   ]),
-  /** Null: whom the context signs in as. */
+  /** Null for the context's own user. */
   user: z
     .strictObject({ username: z.string().min(1).max(1024), groups: z.array(z.string().max(1024)).max(1000) })
     .nullable(),
   assumeWebhooks: z.enum(['allow', 'deny', 'unknown']),
-  /** YAML or JSON of the object as it is stored; absent: as the cluster has it. */
+  /** YAML or JSON of the old object. Defaults to the live object. */
   old: z.string().max(longestObject).optional(),
 })
 
-/** A request as a person describes it. */
+/** A user's description of the request to trace. */
 export type TraceQuestion = z.infer<typeof traceQuestion>
 
 export type TraceView =
-  /** What it needs is being read. */
+  /** Dependencies are loading. */
   | { readonly state: 'reading'; readonly done: number; readonly wanted: number }
-  /** The request cannot be made: text that is no object, a kind that is not served. Line and column from 1. */
+  /** For example, an invalid manifest or an unserved kind. `line` and `column` are 1-based. */
   | {
       readonly state: 'invalid'
       readonly error: AppErrorBody
       readonly line?: number
       readonly column?: number
-      /** The field of the object that is at fault, e.g. `kind`. */
+      /** The invalid field, e.g. `kind`. */
       readonly field?: string
     }
   | {
       readonly state: 'traced'
       readonly trace: Trace
-      /** JSON of `trace.objects`, which is empty then: large objects travel as text. */
+      /** Large objects are sent here as JSON, leaving `trace.objects` empty. */
       readonly objectsText?: string
-      /** Time to compute it, in milliseconds. */
       readonly took: number
       /** Webhooks and policies that were matched. */
       readonly matched: { readonly webhooks: number; readonly policies: number }
     }
 
-/** What the server did with a dry run of the request. */
+/** The result of a server-side dry run. */
 export interface CheckAnswer {
   readonly allowed: boolean
   readonly code: number
   readonly reason: string
   readonly message: string
   readonly warnings: readonly string[]
-  /** The trace with what was observed put in. */
+  /** The trace, updated with the observed outcome. */
   readonly trace: Trace
-  /** Where prediction and observation differ, in sentences; empty when they agree. */
+  /** Differences between the predicted and observed outcome. */
   readonly differences: readonly string[]
-  /** Milliseconds. */
   readonly took: number
 }
 
 export type { FindingsView }
 
-/** A run over the objects of a cluster. */
+/** Options for auditing a cluster's existing objects. */
 const auditRequest = z.strictObject({
   context: contextId,
-  /** Policies by name; absent: all that are bound. */
+  /** Policy names. Defaults to all bound policies. */
   policies: z.array(z.string().max(253)).max(2000).optional(),
   /**
-   * YAML of policies, bindings and webhook configurations that are tried: each replaces the one of its
-   * name, or comes to what is there. The findings say then what is new and what is gone by it.
+   * YAML of draft policies, bindings and webhook configurations. Each is added, or replaces the live object
+   * of the same name. Findings then show what the draft introduces or resolves.
    */
   draft: z.string().max(longestObject).optional(),
-  /** Absent or empty: all, and objects that are in none. */
+  /** If absent or empty, audits all namespaces and cluster-scoped objects. */
   namespaces: z.array(z.string().max(253)).max(2000).optional(),
 })
 
 export type AuditRequest = z.infer<typeof auditRequest>
 
 export interface AuditView {
-  /** Names the run in `admission.exportAudit`, for as long as its stream is open. */
+  /** The run ID for `admission.exportAudit`. Valid while the stream is open. */
   readonly run: string
   readonly state: 'reading' | 'running' | 'done' | 'cancelled' | 'invalid' | 'failed'
-  /** Why it could not begin or did not end. */
+  /** Why the audit failed to start or finish. */
   readonly error?: AppErrorBody
-  /** Of a draft that cannot be read, from 1. */
+  /** The 1-based position of a parse error in the draft. */
   readonly line?: number
   readonly column?: number
-  /** Objects gone through and, as far as it is known, to go through. */
+  /** The number of objects audited, out of the total known so far. */
   readonly done: number
   readonly wanted: number
-  /** Milliseconds since it began. */
   readonly took: number
   /** `policies`, `totals`, `groups` and `gaps` cover native policies only. */
   readonly policies: number
   readonly totals: AuditTotals
   /** Absent if the cluster has no policy engine. */
   readonly engines?: EngineAudit
-  /** Most findings first; as many as a view can show. */
+  /** Sorted by finding count, descending, and truncated for display. */
   readonly groups: readonly AuditGroup[]
   readonly otherGroups: number
-  /** Kinds that could not be read, and what else makes the answer less than whole. */
+  /** Errors that make the result incomplete, such as unreadable kinds. */
   readonly gaps: readonly AppErrorBody[]
   readonly assumptions: readonly string[]
 }
@@ -149,9 +146,9 @@ export interface AuditFile {
 }
 
 const scratch = z.discriminatedUnion('type', [
-  /** One expression; it may be of any type. */
+  /** A single expression of any result type. */
   z.strictObject({ type: z.literal('expression'), text: z.string().max(longestObject) }),
-  /** YAML of a validating or mutating policy: all its expressions. */
+  /** YAML of a validating or mutating policy. All of its expressions are evaluated. */
   z.strictObject({ type: z.literal('policy'), text: z.string().max(longestObject) }),
 ])
 
@@ -161,13 +158,12 @@ export type ScratchAnswer =
   | {
       readonly state: 'evaluated'
       readonly expressions: readonly EvaluatedExpression[]
-      /** Milliseconds. */
       readonly took: number
       readonly assumptions: readonly string[]
     }
   | {
       readonly state: 'invalid'
-      /** What cannot be read. */
+      /** The input that failed to parse. */
       readonly part: 'scratch' | 'request'
       readonly error: AppErrorBody
       readonly line?: number
@@ -177,13 +173,13 @@ export type ScratchAnswer =
 const agreements = { readsSecrets: z.literal(true).optional(), asksServers: z.literal(true).optional() }
 
 export const admission = {
-  /** Policies, bindings, parameters and reach of a context, live. */
+  /** Streams a context's policies with their bindings, parameters and scope. */
   'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), nothing),
-  /** The policies of all engines in one model, live. */
+  /** Streams the policies of all engines in a common model. */
   'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), nothing),
-  /** Webhooks in calling order with where their calls go, live. */
+  /** Streams webhooks and their backends, in call order. */
   'admission.webhooks': stateStream<WebhookInventory>()(z.strictObject({ context: contextId }), nothing),
-  /** All conversion webhooks and aggregated APIs with their health, live. */
+  /** Streams the health of conversion webhooks and aggregated APIs. */
   'admission.backends': stateStream<BackendInventory>()(z.strictObject({ context: contextId }), nothing),
   /** The certificate and endpoints of a conversion webhook or an aggregated API. */
   'admission.backend': stateStream<BackendHealth>()(
@@ -199,25 +195,24 @@ export const admission = {
     nothing,
   ),
   /**
-   * What is wrong or risky in the configuration, the engines behind it and how they do, live. No Secret
-   * is read before `readsSecrets` is sent, and no pod connected to before `asksServers` is, which then hold
-   * for as long as the context is open.
+   * Streams configuration findings and policy engine health. Reading Secrets requires `readsSecrets` and
+   * connecting to pods requires `probesServers`. Consent lasts until the context closes.
    */
   'admission.findings': stateStream<FindingsView>()(
     z.strictObject({ context: contextId, ...agreements }),
     z.strictObject(agreements),
   ),
-  /** What admission does with a request, live: computed again as the cluster changes. */
+  /** Streams the admission trace of a request, recomputed as the cluster changes. */
   'admission.trace': stateStream<TraceView>()(
     z.strictObject({ context: contextId, question: traceQuestion, isPodOnly: z.boolean().optional() }),
     z.strictObject({ question: traceQuestion }),
   ),
-  /** Asks the server by a dry run, which stores nothing. */
+  /** Sends the request as a server-side dry run. */
   'admission.check': method<CheckAnswer>()(
     z.strictObject({
       context: contextId,
       question: traceQuestion,
-      /** True once the user agreed that webhooks are called: a protected context asks for it. */
+      /** Whether the user agreed to call webhooks. Required in a read-only context. */
       consented: z.boolean().optional(),
     }),
   ),
@@ -229,13 +224,13 @@ export const admission = {
   'admission.saveTest': method<{ readonly path: string }>()(
     z.strictObject({ context: contextId, question: traceQuestion, folder: z.string().min(1).max(4096) }),
   ),
-  /** Policies against objects that exist. An update ends the run; what was found stays. */
+  /** Audits existing objects against policies. Canceling keeps the findings so far. */
   'admission.audit': stateStream<AuditView>()(auditRequest, z.strictObject({ cancelled: z.literal(true) })),
-  /** All findings of a run as a file. */
+  /** Returns all findings of an audit as file contents. */
   'admission.exportAudit': method<AuditFile>()(
     z.strictObject({ run: z.string().max(100), format: z.enum(['csv', 'json', 'sarif']) }),
   ),
-  /** The same, written into a folder of this machine; answers the path of the new file. */
+  /** Writes the export to a local folder and returns the file's path. */
   'admission.saveAudit': method<{ readonly path: string }>()(
     z.strictObject({
       run: z.string().max(100),
@@ -243,11 +238,11 @@ export const admission = {
       folder: z.string().min(1).max(4096),
     }),
   ),
-  /** Functions and macros that expressions may use on a server of a release, for completion. */
+  /** Lists the CEL functions and macros in a Kubernetes minor version, for autocompletion. */
   'admission.functions': method<readonly KnownFunction[]>()(
     z.strictObject({ minor: z.number().int().min(0).max(1000) }),
   ),
-  /** Evaluates what was written against a request. */
+  /** Evaluates playground input against a request. */
   'admission.evaluate': method<ScratchAnswer>()(
     z.strictObject({ context: contextId, scratch, question: traceQuestion }),
   ),

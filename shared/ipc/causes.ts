@@ -26,7 +26,7 @@ export interface PodSecurityViolation {
   readonly checks: readonly string[]
 }
 
-/** The place that shows the cause of a denial. */
+/** A link target that shows the cause of a denial. */
 export type CauseTarget = {
   readonly title: string
   readonly detail: string
@@ -42,7 +42,7 @@ export type CauseTarget = {
 export interface DenialCause {
   /** `unknown` if the objects could not be listed completely. */
   readonly state: 'loading' | 'found' | 'missing' | 'unknown'
-  /** The most likely first. There are several if the message fits several objects. */
+  /** Every object that matches the message, most likely first. */
   readonly targets: readonly CauseTarget[]
   /** Why there is no target, or more than one. */
   readonly note: string

@@ -1,4 +1,4 @@
-/** What the page offers to choose from. Apart from the schemas, so that the page takes these names without them. */
+/** Option lists, kept separate so that the renderer can import them without the schemas. */
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const
 export type LogLevelName = (typeof logLevels)[number]
 

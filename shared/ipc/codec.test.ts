@@ -35,7 +35,7 @@ describe('codec', () => {
     const value = { text: 'ü"\\'.repeat(200_000), n: 1n }
     const frames = encode({ type: 'result', id: 7, value })
     expect(frames.length).toBeGreaterThan(5)
-    // Escaping may double a part; the bound of the protocol is 256 KB.
+    // Escaping can double a frame's size; the protocol limit is 256 KB.
     for (const frame of frames) expect(Buffer.byteLength(frame)).toBeLessThan(256 * 1024)
     expect(carry(value)).toEqual(value)
     expect(maximumFrame).toBeLessThan(64 * 1024)

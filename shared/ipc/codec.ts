@@ -1,6 +1,6 @@
 import type { Reply, Request } from './message.ts'
 
-/** Largest frame in UTF-16 units; longer messages go in parts so that none blocks the channel. */
+/** In UTF-16 code units. Longer messages are split so that they do not block the channel. */
 export const maximumFrame = 60_000
 
 interface Part {
@@ -12,15 +12,12 @@ interface Part {
 
 let nextMessage = 1
 
-/** Text frames of one message, in order. BigInt and bytes survive as tagged values. */
+/** Encodes a message as text frames. Bigints and byte arrays become tagged values. */
 export function encode(message: Request | Reply): readonly string[] {
   return [...framesOf(message)]
 }
 
-/**
- * The same frames one at a time. A text of megabytes is never written as a whole: whoever sends
- * may do other things between two frames.
- */
+/** Lazy version of `encode`. Large strings are serialized in chunks so the sender can yield. */
 export function* framesOf(message: Request | Reply): Generator<string, void> {
   if (message.type === 'result' && typeof message.value === 'string' && message.value.length > slice) {
     yield* framesOfText(message.id, message.value)
@@ -37,10 +34,10 @@ export function* framesOf(message: Request | Reply): Generator<string, void> {
     yield frameOf(part, of, number, text.slice(part * maximumFrame, (part + 1) * maximumFrame))
 }
 
-/** UTF-16 units of a long text that go into one frame, before they are escaped twice. */
+/** UTF-16 code units per frame of a large string, before it is JSON-escaped twice. */
 const slice = 20_000
 
-// A pair of surrogates that is cut in two is escaped as two halves, which join again.
+// Splitting a surrogate pair is safe: the halves are escaped separately and rejoin on decoding.
 function* framesOfText(id: number, text: string): Generator<string, void> {
   const number = nextMessage++
   const of = Math.ceil(text.length / slice)
@@ -55,12 +52,12 @@ function frameOf(part: number, of: number, message: number, text: string): strin
   return JSON.stringify({ part, of, message, text } satisfies Part)
 }
 
-/** Joins frames of one connection to messages. Refuses what is not a frame by throwing. */
+/** Reassembles a connection's frames into messages. Throws on an invalid frame. */
 export class FrameDecoder {
   readonly #parts = new Map<number, string[]>()
   readonly #limit: number
 
-  /** @param limit most UTF-16 units of one joined message. */
+  /** @param limit the maximum message length in UTF-16 code units */
   constructor(limit = 512 * 1024 * 1024) {
     this.#limit = limit
   }
@@ -88,10 +85,7 @@ export class FrameDecoder {
   }
 }
 
-/**
- * True when JSON carries the value as it is, which is nearly always. Looking for it costs a
- * fraction of what a replacer does, which is called for every value.
- */
+/** Whether the value needs no tagging. This is nearly always true, and far cheaper than a replacer. */
 function isPlain(value: unknown): boolean {
   return typeof value === 'object' && value !== null ? isPlainObject(value) : typeof value !== 'bigint'
 }
@@ -114,17 +108,17 @@ function isPlainObject(value: object): boolean {
 
 const dollar = 36
 
-/** A reviver is called for every value too, so it is handed in only where a tag may stand. */
+/** A reviver runs for every value, so use one only if the text might contain a tag. */
 function parse(text: string): unknown {
   return tags.test(text) ? JSON.parse(text, untag) : JSON.parse(text)
 }
 
 const tags = /\$(?:int64|bytes|literal)/
 
-// `$int64` and `$bytes` as the only key of an object: a cluster's own object of that shape is
-// wrapped in `$literal`, so content can never pass for a tagged value.
+// Encodes bigints as `{ $int64 }` and byte arrays as `{ $bytes }`. Data that already has such a shape is
+// wrapped in `$literal`, so it cannot be mistaken for a tag.
 function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
-  // `value` is what `toJSON` made of it.
+  // Use `this[key]` because `value` has already been through `toJSON`.
   if (typeof this[key] === 'bigint') return { $int64: String(this[key]) }
   if (value instanceof Uint8Array) return { $bytes: base64Of(value) }
   if (isTagged(value)) return { $literal: Object.entries(value) }

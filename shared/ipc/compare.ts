@@ -9,14 +9,14 @@ const overlooked = z.strictObject({
   paths: z.array(z.string().max(1000)).max(200),
 })
 
-/** Objects of one kind that two contexts have differently, or that only one has. */
+/** An object that differs between two contexts, or exists in only one. */
 export interface KindDifference {
   readonly namespace: string
   readonly name: string
   readonly state: 'different' | 'onlyBefore' | 'onlyAfter'
-  /** Differences; 0 where only one side has the object. */
+  /** The number of changes; 0 if only one side has the object. */
   readonly changes: number
-  /** Where the first of them are. Never a value. */
+  /** The paths of the first few changes. Never includes values. */
   readonly fields: readonly string[]
 }
 
@@ -29,24 +29,23 @@ export interface KindComparison {
     readonly onlyBefore: number
     readonly onlyAfter: number
   }
-  /** By namespace and name; the first 5,000. */
+  /** The first 5,000 rows, sorted by namespace and name. */
   readonly rows: readonly KindDifference[]
   readonly error?: AppErrorBody
 }
 
-/** A document of a folder of manifests against what a cluster has. */
+/** The result of comparing one manifest with its live object. */
 export interface DriftRow {
   readonly index: number
-  /** Below the path that was asked for. */
+  /** Relative to the requested path. */
   readonly file: string
-  /** From 1. */
+  /** 1-based. */
   readonly line: number
   readonly column: number
   readonly kind: string
   readonly ref: ObjectRef | null
-  /** What it says. */
   readonly title: string
-  /** `refused`: the server would not take it; `unread`: a fault for which its file is left out. `message` says why. */
+  /** `refused`: the API server rejected the manifest. `unread`: its file was skipped. See `message`. */
   readonly state: 'same' | 'different' | 'missing' | 'refused' | 'unread'
   readonly changes: number
   readonly fields: readonly string[]
@@ -54,7 +53,7 @@ export interface DriftRow {
 }
 
 export interface Drift {
-  /** Names the run in the other calls, for as long as its stream is open. */
+  /** The run ID for the other drift methods. Valid while the stream is open. */
   readonly id: string
   readonly phase: 'reading' | 'asking' | 'done' | 'failed'
   readonly files: number
@@ -66,38 +65,38 @@ export interface Drift {
 const format = z.enum(['csv', 'json', 'patch'])
 
 export const compare = {
-  /** All objects of a kind in two contexts, read once. */
+  /** Compares all objects of a kind across two contexts, without watching. */
   'compare.kind': stateStream<KindComparison>()(
     z.strictObject({
       before: contextId,
       after: contextId,
       resource,
-      /** Empty: all. */
+      /** Empty for all namespaces. */
       namespaces: z.array(z.string().max(253)).max(100),
       overlooked,
     }),
     nothing,
   ),
-  /** A Secret of a text, masked as those of clusters are, so that equal values compare as equal. */
+  /** Masks a Secret from a manifest the same way as live Secrets, so equal values compare equal. */
   'compare.maskSecret': method<KubeObject>()(z.strictObject({ secret: z.record(z.string(), z.unknown()) })),
-  /** What applying the manifests of a file or folder would change, as the server's dry run says; writes nothing. */
+  /** Uses server-side dry runs to report what applying a file or folder would change. */
   'compare.drift': stateStream<Drift>()(
     z.strictObject({
       context: contextId,
       path: z.string().min(1).max(4096),
-      /** For namespaced documents without one. */
+      /** The default for namespaced objects that specify none. */
       namespace: z.string().max(253),
-      /** As the settings keep them: with paths by kind. */
+      /** Ignore rules in the settings format, with paths keyed by kind. */
       rules: overlooked.extend({ paths: z.record(z.string(), overlooked.shape.paths) }),
     }),
     nothing,
   ),
-  /** Both sides of a row; null where there is none. Masked in Secrets. */
+  /** Returns both sides of a row, with Secret values masked. A missing side is null. */
   'compare.driftRow': method<{ readonly live: KubeObject | null; readonly result: KubeObject | null }>()(
     z.strictObject({ id: z.uuid(), index: z.int().min(0) }),
   ),
   'compare.exportDrift': method<{ readonly text: string }>()(z.strictObject({ id: z.uuid(), format })),
-  /** The same, written into a new file of a folder of this machine; answers its path. */
+  /** Writes the export to a new file in a local folder and returns its path. */
   'compare.saveDrift': method<{ readonly path: string }>()(
     z.strictObject({ id: z.uuid(), format, folder: z.string().min(1).max(4096) }),
   ),

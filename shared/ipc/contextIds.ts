@@ -8,8 +8,8 @@ export function idsOfContext({ id, aliases = [] }: Identified): readonly Context
 }
 
 /**
- * `protectedIds` with read-only turned on or off for every path to the context. Turning it on also stores
- * the real path, so that the context stays read-only after a symbolic link is removed.
+ * Adds or removes all of a context's IDs in `readOnlyIds`. The real path is included so that the context
+ * stays read-only after a symlink is removed.
  */
 export function withProtection(
   protectedIds: readonly ContextId[],

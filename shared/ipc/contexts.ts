@@ -3,7 +3,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-/** How a user signs in, told from its kubeconfig entry alone; nothing is run to find out. */
+/** The authentication method, determined from the kubeconfig without running any plugin. */
 export type SignIn =
   | { readonly type: 'clientCertificate' }
   | { readonly type: 'token' }
@@ -13,7 +13,7 @@ export type SignIn =
   | { readonly type: 'basic' }
   | { readonly type: 'none' }
 
-/** One context of one kubeconfig file, as listed on the start page. Holds no credential. */
+/** A kubeconfig context as listed on the start page. Contains no credentials. */
 export interface ContextEntry {
   readonly id: ContextId
   /** The name in the kubeconfig. Commands, links and exports use it. */
@@ -22,17 +22,17 @@ export interface ContextEntry {
   readonly label: string
   /** The alias, or the cluster part of a generated name. */
   readonly shortName?: string
-  /** What differs from contexts with the same short name, or else the provider, region and account. */
+  /** Distinguishes contexts with the same short name. Defaults to provider, region and account. */
   readonly subtitle?: string
   readonly initials?: string
-  /** Path of the kubeconfig file, the paths of a dump, or `sample`. */
+  /** The kubeconfig path, the snapshot's paths, or `sample`. */
   readonly source: string
   readonly origin: 'kubeconfig' | 'sample' | 'snapshot'
   readonly cluster: string
   readonly server: string
   readonly user: string
   readonly signIn: SignIn
-  /** Namespace the context names; empty when it names none. */
+  /** The context's default namespace; empty if unset. */
   readonly namespace: string
   readonly isCurrent: boolean
   readonly isProtected: boolean
@@ -40,18 +40,18 @@ export interface ContextEntry {
   readonly writeBlock?: string
   /** IDs of this context under other paths to its kubeconfig: the real path, and those marked read-only. */
   readonly aliases?: readonly ContextId[]
-  /** Index into the palette of context colours, 0–11, chosen or derived from the name; equal names get different ones. */
+  /** A palette index (0–11), set by the user or derived from the name. Differs for duplicate names. */
   readonly colour: number
   /** Milliseconds since the epoch; absent when never opened. */
   readonly lastOpened?: number
   /** Entries that came from another file of KUBECONFIG, e.g. `user "dev" comes from /home/me/b.yaml`. */
   readonly borrowed: readonly string[]
   /**
-   * True when opening waits for a consent that nobody gave yet: credentials of one file would go
-   * to a server of another, or a file that was added or pasted names a program to run.
+   * True until the user approves a risky context: one that sends credentials from one file to a server from
+   * another, or an added or pasted kubeconfig that runs a command.
    */
   readonly needsConsent: boolean
-  /** What is to be agreed to, in one sentence; stays after the consent. */
+  /** The consent prompt. Remains set after approval. */
   readonly consentQuestion?: string
   /** Why the entry cannot be opened; absent when it can. */
   readonly problem?: AppErrorBody
@@ -67,7 +67,7 @@ export interface KubeconfigFile {
 export interface ContextList {
   readonly contexts: readonly ContextEntry[]
   readonly files: readonly KubeconfigFile[]
-  /** The current-context that kubectl would use, where no file has a context of that name. */
+  /** Set to kubectl's current-context if no kubeconfig defines that context. */
   readonly missingCurrent?: string
   /** The login shell failed or timed out, so the contexts in its KUBECONFIG may be missing. */
   readonly hasShellFailed?: boolean
@@ -75,7 +75,7 @@ export interface ContextList {
 
 export type SessionPhase = 'closed' | 'connecting' | 'ready' | 'loginNeeded' | 'unreachable'
 
-/** A part of a context's entry, for saying what changed. */
+/** A part of a kubeconfig entry, used to report changes. */
 export type EntryPart =
   | 'server'
   | 'certificate authority'
@@ -86,34 +86,34 @@ export type EntryPart =
   | 'other fields'
 
 /**
- * What became of the kubeconfig entry of an open context since its connection was made. Connections
- * outlive their entries: what would lead elsewhere waits until somebody agrees.
+ * A change to an open context's kubeconfig entry. A change that would redirect the connection is not applied
+ * until the user confirms it.
  */
 export type EntryChange = { /** Milliseconds since the epoch. */ readonly since: number } & (
-  | /** Other credentials for the same server: the connection uses them already. */
+  | /** New credentials for the same server, already in use. */
   { readonly type: 'taken'; readonly parts: readonly EntryPart[] }
-  /** The connection goes on with the old entry; closing and opening again takes the new one. */
+  /** The connection uses the old entry until the context is reopened. */
   | { readonly type: 'changed'; readonly parts: readonly EntryPart[] }
-  /** The entry is in no file any more, or has a name of its own now; `entry` is how it was. */
+  /** The entry was removed or renamed. `entry` is its last known state. */
   | { readonly type: 'gone'; readonly entry: ContextEntry; readonly renamedTo?: ContextId }
-  /** The entry is there and cannot be used as it is. */
+  /** The entry exists but is invalid. */
   | { readonly type: 'broken'; readonly reason: AppErrorBody }
 )
 
-/** What ails a server that is reachable: it answers with errors, or asks to come back later. */
+/** The API server is reachable, but is returning errors or throttling requests. */
 export interface SessionTrouble {
   /** When it began, in milliseconds since the epoch. */
   readonly since: number
-  /** The last of its answers. */
+  /** The most recent error. */
   readonly reason: AppErrorBody
-  /** When the server wants to be asked again; null where it does not say. */
+  /** The retry time that the server requested, if any. */
   readonly retryAt: number | null
 }
 
 export interface SessionState {
   readonly context: ContextId
   readonly phase: SessionPhase
-  /** The reason in words, for every phase but `ready` and `closed`. */
+  /** Set in every phase except `ready` and `closed`. */
   readonly reason?: AppErrorBody
   /** Milliseconds since the epoch at which this phase began. */
   readonly since: number
@@ -121,13 +121,13 @@ export interface SessionState {
   readonly lostAt?: number
   /** gitVersion of the server, e.g. `v1.36.3`. */
   readonly serverVersion?: string
-  /** Set if part of a snapshot was unreadable. Any list may then lack objects. */
+  /** Set if part of a snapshot was unreadable, so any list may be incomplete. */
   readonly damage?: AppErrorBody | undefined
-  /** User name as the server sees it (SelfSubjectReview), where it says. */
+  /** The username from SelfSubjectReview, if available. */
   readonly userName?: string
-  /** Only while `ready`, and absent while all is well. */
+  /** Set only in the `ready` phase. */
   readonly trouble?: SessionTrouble
-  /** Absent while the entry is as it was when the context was opened. */
+  /** Absent if the entry has not changed since the context was opened. */
   readonly entryChange?: EntryChange
   /** Milliseconds by which the API server's clock is ahead (negative: behind). Absent below a minute. */
   readonly clockSkew?: number
@@ -136,7 +136,7 @@ export interface SessionState {
 export const contexts = {
   'contexts.list': stateStream<ContextList>()(nothing, nothing),
   'contexts.sessions': stateStream<readonly SessionState[]>()(nothing, nothing),
-  /** Starts connecting and returns at once; progress comes by `contexts.sessions`. */
+  /** Starts connecting and returns immediately. `contexts.sessions` reports progress. */
   'contexts.open': method<null>()(z.strictObject({ context: contextId })),
   'contexts.close': method<null>()(z.strictObject({ context: contextId })),
   /** Drops the connection state and tries again now. */
@@ -144,6 +144,6 @@ export const contexts = {
   'contexts.consent': method<null>()(z.strictObject({ context: contextId })),
   'contexts.addPath': method<null>()(z.strictObject({ path: z.string().min(1).max(4096) })),
   'contexts.removePath': method<null>()(z.strictObject({ path: z.string().min(1).max(4096) })),
-  /** Keeps pasted kubeconfig text as a file in Gatehouse's own folder and lists it. */
+  /** Saves a pasted kubeconfig in Gatehouse's data folder and adds its contexts. */
   'contexts.paste': method<null>()(z.strictObject({ text: z.string().max(4_000_000) })),
 }

@@ -1,7 +1,6 @@
-// Apart from the schemas, so that the page has the values without the code that checks them.
+// Kept separate so that the renderer can import the defaults without the schemas.
 import type { Settings } from './settings.ts'
 
-/** What holds where the file says nothing. */
 export const defaultSettings: Settings = {
   theme: 'system',
   density: 'compact',

@@ -1,9 +1,6 @@
 import type { z } from 'zod'
 
-/**
- * A call with one answer. `params` is parsed in main; the type of the answer is trusted,
- * since main computes it.
- */
+/** A request-response call. The main process validates `params`; the renderer trusts the result. */
 export interface Method<Params extends z.ZodType = z.ZodType, Result = unknown> {
   readonly type: 'method'
   readonly params: Params
@@ -12,8 +9,8 @@ export interface Method<Params extends z.ZodType = z.ZodType, Result = unknown> 
 }
 
 /**
- * `state` conflates: the latest value goes out once the last was acknowledged.
- * `append` is paced in batches and drops nothing. `bytes` pauses its source without credit.
+ * `state` sends only the latest value once the previous one is acknowledged. `append` sends paced batches and
+ * drops nothing. `bytes` pauses the source when it runs out of credit.
  */
 export type StreamMode = 'state' | 'append' | 'bytes'
 
@@ -25,7 +22,7 @@ export interface Stream<
   readonly type: 'stream'
   readonly mode: StreamMode
   readonly params: Params
-  /** What the renderer may change while the stream is open, e.g. the window of a table. */
+  /** The schema for updates that the renderer sends to an open stream, such as a table's row window. */
   readonly update: Update
   readonly value?: Value
 }

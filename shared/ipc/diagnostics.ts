@@ -4,13 +4,13 @@ import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 import type { WatchFallback } from './tables.ts'
 
-/** What the status line says of one open context. */
+/** Status bar statistics for an open context. */
 export interface ConnectionFigures {
   readonly context: ContextId
   readonly watches: number
   readonly fallback?: WatchFallback | undefined
   readonly requestsUnderWay: number
-  /** Median of the last requests in milliseconds; null before the first. */
+  /** Median latency of recent requests; null before the first request. */
   readonly medianMillis: number | null
 }
 
@@ -25,58 +25,58 @@ export interface AppInfo {
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
-/** One line of our own log, after every credential was taken out. */
+/** An application log entry, with credentials redacted. */
 export interface LogLine {
-  /** Counts up from 1 within a run. */
+  /** A per-process sequence number, starting at 1. */
   readonly id: number
   /** Milliseconds since the epoch. */
   readonly time: number
   readonly level: LogLevel
   readonly message: string
-  /** Id of the context it is about; empty for none. */
+  /** The related context ID, or empty. */
   readonly context: string
   /** The other fields as JSON; empty for none. */
   readonly fields: string
 }
 
-/** What came since the last frame; the first holds what is still in memory. */
+/** The lines logged since the previous frame. The first frame contains the whole buffer. */
 export interface LogFrame {
   readonly lines: readonly LogLine[]
-  /** Lines that left the memory before they could be sent. */
+  /** The number of lines evicted before they could be sent. */
   readonly missed: number
-  /** Lines that the memory holds; the receiver keeps no more. */
+  /** The buffer size in lines. The receiver applies the same limit. */
   readonly capacity: number
 }
 
-/** One request to a cluster. Holds no header and no body, and of the query only what is no token. */
+/** A recorded API request. Excludes headers, bodies and tokens in the query string. */
 export interface RequestTiming {
-  /** Counts up within a run over all contexts. */
+  /** A per-process sequence number, shared by all contexts. */
   readonly id: number
   readonly method: string
   /** Path and query. */
   readonly path: string
-  /** e.g. `list pods` or `watch pods.metrics.k8s.io`; what is alike is summed up under it. */
+  /** The aggregation key, e.g. `list pods` or `watch pods.metrics.k8s.io`. */
   readonly operation: string
   /** Milliseconds since the epoch. */
   readonly startedAt: number
-  /** HTTP status; null before the answer, and where none came. */
+  /** The HTTP status; null until a response arrives. */
   readonly status: number | null
-  /** Why there was none; null otherwise. */
+  /** Set if the request failed without a response. */
   readonly failure: AppErrorKind | null
-  /** Milliseconds to the head of the answer; null before it. */
+  /** Time to response headers; null until they arrive. */
   readonly headMillis: number | null
-  /** Milliseconds to its end; null while under way. */
+  /** Null while the request is in flight. */
   readonly totalMillis: number | null
   /** Bytes of the body so far, decompressed. */
   readonly bytes: number
-  /** Attempts after the first: after a lost connection, or with renewed credentials. */
+  /** Retries after a lost connection or a credential refresh. */
   readonly retries: number
-  /** `Warning` headers of the answer. */
+  /** The number of `Warning` response headers. */
   readonly warnings: number
-  /** `Audit-Id` header of the answer; empty where the server sends none. */
+  /** The `Audit-Id` response header, or empty. */
   readonly auditId: string
   readonly isStream: boolean
-  /** Milliseconds since the epoch of the last bytes; 0 before the first. */
+  /** When data last arrived, in epoch milliseconds; 0 if none has. */
   readonly lastBytesAt: number
 }
 
@@ -84,60 +84,58 @@ export interface OperationSummary {
   readonly operation: string
   readonly count: number
   readonly failed: number
-  /** Milliseconds to the head of the answer. */
+  /** Time to response headers, in milliseconds. */
   readonly p50: number
   readonly p95: number
   readonly slowest: number
   readonly bytes: number
 }
 
-/** The requests of one context that are remembered. */
+/** The recent requests of one context. */
 export interface ContextTimings {
   readonly context: ContextId
-  /** False once it was closed: its last requests stay for a while. */
+  /** A closed context's requests are retained for a while. */
   readonly isOpen: boolean
-  /** Requests since it was first opened. */
+  /** Total requests since the context was first opened. */
   readonly total: number
   readonly failed: number
-  /** The newest first. */
+  /** Newest first. */
   readonly requests: readonly RequestTiming[]
-  /** The oldest first. */
+  /** Oldest first. */
   readonly streams: readonly RequestTiming[]
-  /** The slowest first. */
+  /** Slowest first. */
   readonly operations: readonly OperationSummary[]
 }
 
-/** How the process that holds everything is doing. */
+/** Statistics for the main process. */
 export interface ProcessFigures {
-  /** Seconds since it started. */
+  /** In seconds. */
   readonly uptime: number
-  /** Bytes. */
   readonly residentBytes: number
   readonly heapUsedBytes: number
   readonly heapTotalBytes: number
   readonly externalBytes: number
-  /** Milliseconds that the event loop was late, since this was asked for the last time. */
+  /** Event loop delay in milliseconds since the previous sample. */
   readonly loopDelayP50: number
   readonly loopDelayP99: number
   readonly loopDelayMaximum: number
   readonly openWatches: number
 }
 
-/** A context of which requests are remembered. */
 export interface ContextTotals {
   readonly context: ContextId
   readonly isOpen: boolean
   readonly total: number
   readonly failed: number
-  /** Streams open now. */
+  /** The number of open streams. */
   readonly streams: number
 }
 
 export interface Timings {
   readonly process: ProcessFigures
-  /** The one used last comes last. */
+  /** Most recently used last. */
   readonly contexts: readonly ContextTotals[]
-  /** The context that was asked for; null for none, and where nothing is remembered of it. */
+  /** Timings for the requested context; null if none was requested or recorded. */
   readonly detail: ContextTimings | null
 }
 
@@ -148,12 +146,12 @@ export interface BundleFile {
   readonly bytes: number
 }
 
-/** A bundle that is prepared and not written yet. */
+/** A support bundle that has been prepared but not yet written. */
 export interface BundlePreview {
   readonly id: number
   readonly files: readonly BundleFile[]
   readonly hidesNames: boolean
-  /** Folder that is proposed, in the settings folder. */
+  /** The suggested destination, inside the settings folder. */
   readonly folder: string
   readonly fileName: string
 }
@@ -161,21 +159,24 @@ export interface BundlePreview {
 export const diagnostics = {
   'diagnostics.figures': stateStream<readonly ConnectionFigures[]>()(nothing, nothing),
   'diagnostics.info': method<AppInfo>()(nothing),
-  /** A bug in the renderer, for the log. */
+  /** Logs an unexpected renderer error. */
   'diagnostics.report': method<null>()(
     z.strictObject({ message: z.string().max(2000), stack: z.string().max(20_000) }),
   ),
-  /** Our own log as it is written, from what is still in memory on. */
+  /** Streams the application log, starting with the buffered lines. */
   'diagnostics.log': stateStream<LogFrame>()(nothing, nothing),
-  /** Requests, streams and the process, once a second while open. */
+  /** Streams request and process statistics once per second. */
   'diagnostics.timings': stateStream<Timings>()(z.strictObject({ context: contextId.nullable() }), nothing),
-  /** Gathers a support bundle in memory. The one before it is forgotten. */
+  /** Builds a support bundle in memory, replacing the previous one. */
   'diagnostics.prepareBundle': method<BundlePreview>()(z.strictObject({ hidesNames: z.boolean() })),
-  /** Text of one file of the prepared bundle. @throws AppError `gone` for another id or name */
+  /**
+   * Returns one file of the prepared bundle.
+   * @throws AppError `gone` if the ID or name is unknown
+   */
   'diagnostics.bundleFile': method<string>()(z.strictObject({ id: z.int(), name: z.string().max(200) })),
   /**
-   * Writes the prepared bundle, unchanged, into a folder (absolute, or with `~/`; made when it is
-   * not there) and answers the path of the file. Never writes over another.
+   * Writes the prepared bundle and returns its path. `folder` is absolute or starts with `~/`, and is created
+   * if needed. Never overwrites a file.
    */
   'diagnostics.writeBundle': method<{ readonly path: string }>()(
     z.strictObject({ id: z.int(), folder: z.string().min(1).max(4096) }),

@@ -3,15 +3,15 @@ import { stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-/** One event as either API has it: `v1` or `events.k8s.io/v1`. */
+/** An Event, normalized from `v1` or `events.k8s.io/v1`. */
 export interface EventRecord {
   readonly id: string
   readonly type: string
   readonly reason: string
   readonly message: string
-  /** The component that reports, with its host where it says one. */
+  /** The reporting component and its host, if any. */
   readonly source: string
-  /** e.g. `spec.containers{web}`; empty where the whole object is meant. */
+  /** For example `spec.containers{web}`. Empty if the event concerns the whole object. */
   readonly fieldPath: string
   readonly count: number
   /** Milliseconds since the epoch. */
@@ -19,7 +19,7 @@ export interface EventRecord {
   readonly last: number
 }
 
-/** Events of one reason about one object whose messages differ in numbers and names alone. */
+/** Events with the same object and reason whose messages differ only in numbers and names. */
 export interface EventGroup {
   readonly id: string
   readonly type: string
@@ -27,21 +27,21 @@ export interface EventGroup {
   readonly kind: string
   readonly namespace: string
   readonly name: string
-  /** Null where the kind is not served. */
+  /** Null if the kind is not served. */
   readonly subject: ObjectRef | null
-  /** That of the newest. */
+  /** The newest event's message. */
   readonly message: string
   readonly source: string
-  /** Event objects. */
+  /** The number of Event objects. */
   readonly events: number
-  /** How often it happened, by the counts that the events carry. */
+  /** The sum of the events' `count` fields. */
   readonly count: number
   /** Milliseconds since the epoch. */
   readonly first: number
   readonly last: number
 }
 
-/** A value that events have, and how many groups have it. */
+/** A filter value and the number of groups that have it. */
 export interface EventFacet {
   readonly value: string
   readonly groups: number
@@ -49,13 +49,13 @@ export interface EventFacet {
 
 export interface EventGroups {
   readonly source: OverviewSource
-  /** The newest first. */
+  /** Newest first. */
   readonly groups: readonly EventGroup[]
-  /** Groups that pass the filter, and all there are. */
+  /** The number of groups that match the filter, out of `total`. */
   readonly matching: number
   readonly total: number
   readonly events: number
-  /** Events that are not kept because there are too many. */
+  /** The number of events dropped because of the size limit. */
   readonly omitted: number
   readonly types: readonly EventFacet[]
   readonly reasons: readonly EventFacet[]
@@ -63,35 +63,35 @@ export interface EventGroups {
   readonly namespaces: readonly EventFacet[]
 }
 
-/** Groups that are sent at once at most; a filter finds the others. */
+/** Groups beyond this limit are reachable only by filtering. */
 export const mostEventGroups = 300
 
 export interface ObjectEvents {
   readonly source: OverviewSource
-  /** The newest first. */
+  /** Newest first. */
   readonly events: readonly EventRecord[]
   readonly omitted: number
 }
 
 const values = z.array(z.string().max(300)).max(200)
 const filter = z.strictObject({
-  /** Of each list: any of the values, or all where it is empty. */
+  /** Each list matches any of its values. An empty list matches everything. */
   types: values,
   reasons: values,
   kinds: values,
   namespaces: values,
-  /** Words that must all occur. */
+  /** Search terms, all of which must match. */
   text: z.string().max(500),
 })
 export type EventFilter = import('zod').infer<typeof filter>
 
 export const events = {
   'events.groups': stateStream<EventGroups>()(z.strictObject({ context: contextId, filter }), filter),
-  /** Events about one object, by its uid, so that those of a namesake before it are left out. */
+  /** Streams an object's events. Matching by UID excludes earlier objects with the same name. */
   'events.object': stateStream<ObjectEvents>()(
     z.strictObject({
       context: contextId,
-      /** Empty for a cluster-scoped object, whose events lie in any namespace. */
+      /** Empty for a cluster-scoped object, whose events can be in any namespace. */
       namespace: z.string().max(253),
       uid: z.string().min(1).max(100),
     }),

@@ -3,11 +3,6 @@ import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 import type { Plan } from './writes.ts'
 
-/**
- * Every operation that a server offers, as its own OpenAPI documents and its discovery say: what it takes,
- * what it answers; and the schema of every kind, field by field.
- */
-
 export type ApiMethod = 'GET' | 'HEAD' | 'OPTIONS' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
 
 export type ApiAction =
@@ -19,9 +14,9 @@ export type ApiAction =
   | 'patch'
   | 'delete'
   | 'deletecollection'
-  /** Leads through the server to what stands behind it: a pod, a service, a node. */
+  /** Proxied by the API server to a pod, service or node. */
   | 'connect'
-  /** Of no resource: health, metrics, versions, discovery. */
+  /** A non-resource endpoint, such as health, metrics, version or discovery. */
   | 'read'
 
 export interface ApiOperationSummary {
@@ -30,15 +25,15 @@ export interface ApiOperationSummary {
   readonly method: ApiMethod
   readonly path: string
   readonly action: ApiAction
-  /** Empty: the core group, or no resource at all. */
+  /** Empty for the core group and for non-resource endpoints. */
   readonly group: string
-  /** Empty where the operation is of no group-version. */
+  /** Empty if the operation has no group version. */
   readonly version: string
-  /** Empty where the operation is of no resource. */
+  /** Empty for non-resource endpoints. */
   readonly resource: string
-  /** Without what follows a proxy: `proxy` for `proxy/{path}`. */
+  /** Excludes the proxied path: `proxy` for `proxy/{path}`. */
   readonly subresource: string
-  /** Kind of what is sent or answered, as far as it is told. */
+  /** The request or response kind, if documented. */
   readonly kind: string
 }
 
@@ -50,7 +45,7 @@ export interface ApiParameter {
   readonly isRequired: boolean
   /** May be given more than once. */
   readonly isRepeated: boolean
-  /** The values that the server knows; empty: any. */
+  /** The allowed values; empty if unrestricted. */
   readonly choices: readonly string[]
 }
 
@@ -58,24 +53,24 @@ export interface ApiOperation extends ApiOperationSummary {
   readonly documentation: string
   readonly parameters: readonly ApiParameter[]
   readonly body: {
-    /** Content types, best first. */
+    /** In order of preference. */
     readonly contentTypes: readonly string[]
     readonly isRequired: boolean
-    /** Kind of the object that is sent; empty where it is not told. */
+    /** The group, version and kind of the request body; empty if undocumented. */
     readonly group: string
     readonly version: string
     readonly kind: string
   } | null
-  /** Forms of the answer, best first, as an Accept header takes them. */
+  /** Supported `Accept` header values, in order of preference. */
   readonly accepts: readonly string[]
   readonly isDeprecated: boolean
 }
 
 export interface ApiCatalog {
   readonly operations: readonly ApiOperationSummary[]
-  /** Documents that could not be read; their resources are here as discovery has them. */
+  /** OpenAPI documents that failed to load. Their operations are derived from discovery instead. */
   readonly failures: readonly { readonly document: string; readonly error: AppErrorBody }[]
-  /** Documents still to be read. */
+  /** The number of documents still loading. */
   readonly pending: number
 }
 
@@ -83,30 +78,30 @@ const operationId = z.string().min(1).max(2000)
 const callFields = {
   context: contextId,
   operation: operationId,
-  /** Values of parameters by name; a name may come more than once where the parameter is repeated. */
+  /** Name-value pairs. A repeated parameter can appear more than once. */
   values: z.array(z.tuple([z.string().max(200), z.string().max(20_000)])).max(200),
-  /** Empty: the operation's first. */
+  /** If empty, uses the operation's preferred type. */
   accept: z.string().max(300),
   contentType: z.string().max(200),
-  /** Text; base64 for protobuf and CBOR; empty: none. */
+  /** Text, or base64 for protobuf and CBOR. Empty for no body. */
   body: z.string().max(16_000_000),
 }
 const apiCall = z.strictObject(callFields)
 export type ApiCall = z.infer<typeof apiCall>
 
-/** How a call is made. `plan`: it could change something, so it is previewed and confirmed first. */
+/** How a call is executed. Mutating calls use `plan`, so they are previewed and confirmed first. */
 export type CallRoute = 'read' | 'stream' | 'channel' | 'plan'
 
 export interface RequestPreview {
   readonly method: ApiMethod
-  /** With its query, as it is sent. Placeholders stand for what is missing. */
+  /** Includes the query string. Missing parameters appear as placeholders. */
   readonly path: string
   readonly route: CallRoute
-  /** A command line for a POSIX shell; `$SERVER`, `$TOKEN` and `$CA_FILE` stand for what is secret or local. */
+  /** A POSIX shell command with `$SERVER`, `$TOKEN` and `$CA_FILE` placeholders. */
   readonly curl: string
-  /** Empty where kubectl has no way to say it. */
+  /** Empty if there is no kubectl equivalent. */
   readonly kubectl: string
-  /** What keeps it from being sent, by parameter; `body` for the body. */
+  /** Validation errors that block the request. Body errors use the parameter name `body`. */
   readonly problems: readonly { readonly parameter: string; readonly message: string }[]
 }
 
@@ -114,58 +109,57 @@ export interface ApiAnswer {
   readonly status: number
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly warnings: readonly string[]
-  /** The name under which the server's audit log has the request; empty where it gave none. */
+  /** The request's ID in the API server's audit log, or empty. */
   readonly auditId: string
-  /** Until the head of the answer came, and until its end. */
+  /** Time to response headers. */
   readonly headMillis: number
   readonly millis: number
-  /** Of the body, as far as it was read. */
+  /** The number of body bytes read. */
   readonly bytes: number
   readonly contentType: string
   readonly body: string
-  /** `binary`: `body` is a dump in hexadecimal of its beginning. */
+  /** For `binary`, `body` is a hex dump of the first bytes. */
   readonly form: 'json' | 'text' | 'binary'
-  /** The body goes on, and the rest was not read. */
   readonly isCut: boolean
-  /** Values of Secrets are replaced, or the whole body is left out, because nobody asked for them. */
+  /** Whether Secret values, or the whole body, were hidden because `reveal` was false. */
   readonly isMasked: boolean
-  /** Why the server refused it. */
+  /** Set if the API server rejected the request. */
   readonly error?: AppErrorBody
 }
 
-/** One event of a watch, or one line of a log. */
+/** A watch event or log line. */
 export interface FollowEntry {
-  /** Counted from 0. */
+  /** 0-based. */
   readonly seq: number
-  /** Milliseconds since the epoch of its arrival. */
+  /** Arrival time in milliseconds since the epoch. */
   readonly at: number
   /** `ADDED`, `MODIFIED`, `DELETED`, `BOOKMARK`, `ERROR`; `LINE` for text. */
   readonly type: string
-  /** `Pod shop/web-1`; empty for text. */
+  /** For example `Pod shop/web-1`. Empty for log lines. */
   readonly title: string
   readonly resourceVersion: string
-  /** The object as JSON, masked in Secrets; the line itself for text. */
+  /** The log line, or the object as JSON with Secret values masked. */
   readonly text: string
 }
 
-/** What a stream that stays open brought since the last frame. */
+/** Streaming response data received since the previous frame. */
 export interface FollowFrame {
   readonly phase: 'connecting' | 'open' | 'ended' | 'failed'
-  /** 0 before the head of the answer. */
+  /** 0 until the response headers arrive. */
   readonly status: number
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly warnings: readonly string[]
   readonly auditId: string
   readonly entries: readonly FollowEntry[]
   readonly total: number
-  /** Entries that came faster than they were taken, and are gone. */
+  /** The number of entries dropped because the consumer fell behind. */
   readonly skipped: number
   readonly bytes: number
   readonly isMasked: boolean
   readonly error?: AppErrorBody
 }
 
-/** What a connection to a pod brought since the last frame. */
+/** Data received from a pod connection since the previous frame. */
 export interface ChannelFrame {
   readonly phase: 'connecting' | 'open' | 'ended' | 'failed'
   readonly protocol: string
@@ -175,58 +169,58 @@ export interface ChannelFrame {
     /** `stdout`, `stderr`, `status`; `port 8080`. */
     readonly channel: string
     readonly bytes: number
-    /** As text; in hexadecimal where it is none. Cut where it is long. */
+    /** Text, or hex for binary data. Long messages are truncated. */
     readonly text: string
   }[]
   readonly total: number
   readonly skipped: number
-  /** Code and reason of the close frame. */
+  /** The WebSocket close code. */
   readonly code?: number
   readonly error?: AppErrorBody
 }
 
 /** One field of a kind, or the kind itself. */
 export interface SchemaField {
-  /** Names of fields from the kind; `[]` is an item of a list, `{}` a value of a map. */
+  /** Field names from the root. `[]` denotes a list item and `{}` a map value. */
   readonly path: readonly string[]
   readonly name: string
-  /** In words: `string`, `list of Container`, `map of string`, `integer (int32)`. */
+  /** A display type: `string`, `list of Container`, `map of string`, `integer (int32)`. */
   readonly type: string
   readonly documentation: string
   readonly isRequired: boolean
   readonly isNullable: boolean
-  /** Of a list: how its items are merged, and by which fields. Empty where nothing is said. */
+  /** The list's merge type and keys; empty if unspecified. */
   readonly listType: string
   readonly listKeys: readonly string[]
-  /** As JSON; empty: none. */
+  /** JSON, or empty if there is no default. */
   readonly defaultValue: string
   readonly choices: readonly string[]
-  /** In words: `at least 1`, `matches ^[a-z]+$`. */
+  /** Display text, such as `at least 1` or `matches ^[a-z]+$`. */
   readonly constraints: readonly string[]
-  /** Rules in CEL of the schema (x-kubernetes-validations). */
+  /** CEL rules from `x-kubernetes-validations`. */
   readonly rules: readonly { readonly rule: string; readonly message: string }[]
   readonly hasFields: boolean
-  /** It holds itself, as a schema of a schema does. */
+  /** Whether the type contains itself, like JSONSchemaProps. */
   readonly isRecursive: boolean
 }
 
 export interface SchemaPlace {
   readonly field: SchemaField
-  /** Fields of it, of its items or of its values; required ones first where `order` says so is for the view. */
+  /** Child fields, including those of list items or map values. Sorting is left to the view. */
   readonly fields: readonly SchemaField[]
 }
 
 export interface FieldVersion {
   readonly version: string
   readonly isServed: boolean
-  /** Type of the field there; empty where it is not. */
+  /** The field's type in this version; empty if the field is absent. */
   readonly type: string
 }
 
 export interface VersionDifference {
   readonly path: readonly string[]
   readonly change: 'added' | 'removed' | 'changed'
-  /** What differs, in words, for `changed`. */
+  /** Describes the difference for `changed`. */
   readonly detail: string
 }
 
@@ -238,16 +232,16 @@ const kindFields = {
 const fieldPath = z.array(z.string().max(500)).max(200)
 
 export const explorer = {
-  /** The first value comes at once with what discovery has; documents of the server are added as they are read. */
+  /** Emits operations from discovery immediately, then adds OpenAPI documents as they load. */
   'explorer.catalog': stateStream<ApiCatalog>()(z.strictObject({ context: contextId }), nothing),
   /** @throws AppError `gone` when the server has no such operation */
   'explorer.operation': method<ApiOperation>()(
     z.strictObject({ context: contextId, operation: operationId }),
   ),
   'explorer.preview': method<RequestPreview>()(apiCall),
-  /** Makes a call that changes nothing: a read, a review, a dry run. What the server refuses is an answer too. */
+  /** Sends a read, review or dry run. An API server error is returned as a response, not thrown. */
   'explorer.call': method<ApiAnswer>()(z.strictObject({ ...callFields, reveal: z.boolean() })),
-  /** A watch, or a log that is followed. Ends with the stream. */
+  /** Streams a watch or log until the stream is closed. */
   'explorer.follow': stateStream<FollowFrame>()(
     z.strictObject({ ...callFields, reveal: z.boolean() }),
     nothing,
@@ -257,15 +251,15 @@ export const explorer = {
     apiCall,
     z.strictObject({ input: z.string().max(100_000) }),
   ),
-  /** A call that could change something, for review; sent by `writes.send`. */
+  /** Plans a mutating call for review. `writes.send` executes it. */
   'explorer.plan': method<Plan>()(apiCall),
-  /** An object to begin with for the body of an operation, as YAML; empty where nothing can be said. */
+  /** Returns a YAML template for the request body, or an empty string if none is available. */
   'explorer.template': method<string>()(z.strictObject({ context: contextId, operation: operationId })),
-  /** A field of a kind, with those inside of it. Empty path: the kind itself. */
+  /** Returns a field and its children. An empty path selects the root. */
   'explorer.fields': method<SchemaPlace>()(
     z.strictObject({ ...kindFields, version: z.string().max(63), path: fieldPath }),
   ),
-  /** Fields by name or documentation, nearest to the root first; 300 at most. */
+  /** Searches field names and documentation. Returns up to 300 fields, shallowest first. */
   'explorer.searchFields': method<readonly SchemaField[]>()(
     z.strictObject({ ...kindFields, version: z.string().max(63), text: z.string().min(1).max(200) }),
   ),
@@ -273,7 +267,7 @@ export const explorer = {
   'explorer.fieldVersions': method<readonly FieldVersion[]>()(
     z.strictObject({ ...kindFields, path: fieldPath }),
   ),
-  /** What differs between two versions of a kind; 1,000 differences at most. */
+  /** Returns up to 1,000 schema differences between two versions of a kind. */
   'explorer.compareVersions': method<readonly VersionDifference[]>()(
     z.strictObject({ ...kindFields, from: z.string().max(63), to: z.string().max(63) }),
   ),

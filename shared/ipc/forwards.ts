@@ -4,12 +4,12 @@ import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
 export interface ForwardedPort {
-  /** Port of the pod, after a Service's port and a port's name were resolved; 0 while no pod tells. */
+  /** The resolved pod port; 0 until a pod is available to resolve it. */
   readonly remote: number
-  /** As it was asked for: a number, or the name of a port. */
+  /** The requested port number or name. */
   readonly asked: string
   readonly local: number
-  /** What the port speaks, guessed from its name, number and appProtocol; empty: unknown. */
+  /** Guessed from the port's name, number and `appProtocol`; empty if unknown. */
   readonly scheme: 'http' | 'https' | ''
 }
 
@@ -21,16 +21,15 @@ export interface Forward {
   readonly kind: string
   readonly address: string
   readonly ports: readonly ForwardedPort[]
-  /** `waiting`: no pod is ready, connections wait for one; `stopped`: remembered, may be started. */
+  /** While `waiting`, connections queue until a pod is ready. A `stopped` forward can be restarted. */
   readonly phase: 'starting' | 'open' | 'waiting' | 'stopped' | 'failed'
   readonly reason?: AppErrorBody
-  /** The pod that new connections go to; empty while there is none. */
+  /** The target pod for new connections, or empty. */
   readonly pod: string
-  /** Times that another pod took over. */
+  /** How many times the target pod has changed. */
   readonly moves: number
   readonly connections: { readonly open: number; readonly total: number; readonly failed: number }
   readonly bytes: { readonly sent: number; readonly received: number }
-  /** What the last connection that failed said, and when. */
   readonly lastFailure?: { readonly at: number; readonly error: AppErrorBody }
   readonly startedAt: number
 }
@@ -39,20 +38,20 @@ export interface ForwardList {
   readonly forwards: readonly Forward[]
 }
 
-/** What may be forwarded to. */
+/** The ports and pods available for forwarding. */
 export interface ForwardChoices {
   readonly ports: readonly {
-    /** What to ask for: a number or a name. */
+    /** The port number or name to request. */
     readonly asked: string
     readonly remote: number
     readonly name: string
     readonly protocol: string
     readonly container: string
     readonly scheme: 'http' | 'https' | ''
-    /** A free local port: the same number where it is free. */
+    /** A free local port, preferring the remote port number. */
     readonly local: number
   }[]
-  /** Pods that it could go to, the one it would take first. */
+  /** Candidate pods in order of preference. */
   readonly pods: readonly { readonly name: string; readonly isReady: boolean }[]
 }
 
@@ -63,8 +62,8 @@ export const forwards = {
   'forwards.list': stateStream<ForwardList>()(nothing, nothing),
   'forwards.choices': method<ForwardChoices>()(z.strictObject({ context: contextId, ref: objectRef })),
   /**
-   * Listens on this machine and answers the forward. Refused in protected contexts.
-   * @throws AppError `conflict` when a local port is taken, with who holds it where that can be told
+   * Starts a local listener. Rejected in read-only contexts.
+   * @throws AppError `conflict` if a local port is in use, naming the owner if known
    */
   'forwards.start': method<Forward>()(
     z.strictObject({
@@ -74,19 +73,19 @@ export const forwards = {
         .array(
           z.strictObject({
             asked: z.string().min(1).max(63),
-            /** 0: any free one. */
+            /** 0 picks any free port. */
             local: z.union([z.literal(0), port]),
           }),
         )
         .min(1)
         .max(20),
-      /** Loopback alone, unless the user chose otherwise and was told what it means. */
+      /** Loopback, unless the user opts in after a warning. */
       address: z.enum(['127.0.0.1', '::1', '0.0.0.0']),
     }),
   ),
   'forwards.stop': method<null>()(z.strictObject({ id })),
-  /** Starts a stopped one again, with the same ports. */
+  /** Restarts a stopped forward on the same ports. */
   'forwards.restart': method<null>()(z.strictObject({ id })),
-  /** Stops it and takes it off the list. */
+  /** Stops a forward and removes it from the list. */
   'forwards.forget': method<null>()(z.strictObject({ id })),
 }

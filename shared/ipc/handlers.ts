@@ -4,21 +4,21 @@ import type { Method, ParamsOf, ResultOf, Stream, UpdateOf, ValueOf } from './de
 export type MethodName = { [K in keyof Contract]: Contract[K] extends Method ? K : never }[keyof Contract]
 export type StreamName = { [K in keyof Contract]: Contract[K] extends Stream ? K : never }[keyof Contract]
 
-/** Answers one call. `signal` aborts when the caller cancels or goes away. */
+/** `signal` aborts when the caller cancels or disconnects. */
 export type MethodHandler<M extends MethodName> = (
   params: ParamsOf<Contract[M]>,
   signal: AbortSignal,
 ) => Promise<ResultOf<Contract[M]>>
 
 /**
- * One open state stream. The source calls `notify` when there may be something new; `take` is
- * called once the receiver has acknowledged the last value, however many notifications later.
+ * The source of an open state stream. It calls `notify` when a value may be available. `take` is called once
+ * the receiver acknowledges the previous value, coalescing notifications.
  */
 export interface OpenState<Update, Value> {
   /** The latest value, or `undefined` when nothing changed since the last `take`. */
   take(): Value | undefined
   update(update: Update): void
-  /** Releases everything that opening took. Called exactly once. */
+  /** Releases the stream's resources. Called exactly once. */
   close(): void
 }
 
@@ -27,7 +27,7 @@ export type StreamHandler<S extends StreamName> = (
   notify: () => void,
 ) => OpenState<UpdateOf<Contract[S]>, ValueOf<Contract[S]>>
 
-/** What a domain of main offers; `engine.ts` joins those of all domains. */
+/** Handlers for a subset of the contract. `engine.ts` merges those of all domains. */
 export type Handlers<Names extends keyof Contract = keyof Contract> = {
   readonly [K in Names]: K extends MethodName
     ? MethodHandler<K>
@@ -36,8 +36,8 @@ export type Handlers<Names extends keyof Contract = keyof Contract> = {
       : never
 }
 
-/** What the engine answers by itself: all but `host.*`, which each host adds. */
+/** All handlers except `host.*`, which each host provides. */
 export type EngineHandlers = Handlers<Exclude<keyof Contract, `host.${string}`>>
 
-/** Names of the contract that begin with a domain's prefix: `HandlersOf<'tables'>`. */
+/** The handlers for one domain prefix, e.g. `HandlersOf<'tables'>`. */
 export type HandlersOf<Domain extends string> = Handlers<Extract<keyof Contract, `${Domain}.${string}`>>

@@ -5,7 +5,7 @@ import { longest, type ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
-/** The fields of a revision that only its decoded content has. */
+/** Revision fields that require decoding the release. */
 export interface HelmDetails {
   /** Name and version, as `helm history` prints them. */
   readonly chart: string

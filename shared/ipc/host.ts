@@ -1,7 +1,7 @@
 import { method, stateStream } from './define.ts'
 import { nothing, z } from './schemas.ts'
 
-/** What the native menu can ask of the page, and the page offers while it can do it. */
+/** Commands that the native menu can send to the renderer. */
 export const hostCommands = [
   'palette',
   'settings',
@@ -21,18 +21,18 @@ export const hostCommands = [
 ] as const
 export type HostCommand = (typeof hostCommands)[number]
 
-/** Something from outside that the page is asked to show: a link or a file handed to the program. */
+/** An external request for the renderer, such as opening a link or file. */
 export type HostRequest =
-  /** A deep link `gatehouse://…`; `address` is the page's own address, e.g. `#/c/…`. Never opened unasked. */
+  /** A `gatehouse://` deep link, as an app route such as `#/c/…`. Requires user confirmation. */
   | { readonly id: number; readonly type: 'link'; readonly address: string }
-  /** Files or folders opened with Gatehouse together; `paths` are absolute. Never added unasked. */
+  /** Absolute paths of files or folders opened with Gatehouse. Requires user confirmation. */
   | {
       readonly id: number
       readonly type: 'files'
       readonly paths: readonly string[]
       readonly as: 'kubeconfig' | 'objects'
     }
-  /** A command of the native menu. */
+  /** A native menu command. */
   | { readonly id: number; readonly type: 'command'; readonly command: HostCommand }
 
 export const host = {
@@ -45,9 +45,9 @@ export const host = {
   'host.newWindow': method<null>()(nothing),
   /** Opens an HTTP or HTTPS link in the web browser, if the user confirms in a native dialog. Desktop app only. */
   'host.openLink': method<null>()(z.strictObject({ url: z.string() })),
-  /** Requests not yet answered, oldest first. */
+  /** Pending requests, oldest first. */
   'host.requests': stateStream<readonly HostRequest[]>()(nothing, nothing),
-  /** The page has dealt with a request. */
+  /** Marks a request as handled. */
   'host.answered': method<null>()(z.strictObject({ id: z.int() })),
   /** The menu commands that the window can run now, and the context that it shows. */
   'host.offer': method<null>()(
@@ -56,9 +56,9 @@ export const host = {
       context: z.strictObject({ id: z.string(), name: z.string() }).nullable(),
     }),
   ),
-  /** The page's browser says that there is a network again. */
+  /** Reports the browser's `online` event. */
   'host.online': method<null>()(nothing),
-  /** The system's own open dialog; null when cancelled. Only where `AppInfo.host` is `electron`. */
+  /** Shows the native open dialog. Returns null if canceled. Desktop app only. */
   'host.pickPaths': method<readonly string[] | null>()(
     z.strictObject({ title: z.string().max(200), what: z.enum(['files', 'folder', 'filesOrFolders']) }),
   ),

@@ -15,7 +15,7 @@ export interface ImpactCause {
   readonly examples: readonly ImpactObject[]
 }
 
-/** One thing that a change would do. The type does not depend on the engine that predicts it. */
+/** A predicted effect of a change, independent of the policy engine. */
 export interface ImpactEffect {
   /** Stable, such as `denied` or `uncovered`. */
   readonly id: string
@@ -28,7 +28,7 @@ export interface ImpactEffect {
   readonly omittedCauses: number
 }
 
-/** What a planned change would do to the rest of the cluster. */
+/** The predicted impact of a planned change on the rest of the cluster. */
 export interface Impact {
   /** `none`: the change is unrelated. `pending`: whether it is related is not known yet. */
   readonly state: 'none' | 'pending' | 'running' | 'done'
@@ -37,7 +37,7 @@ export interface Impact {
   readonly total: number
   /** The most severe first. */
   readonly effects: readonly ImpactEffect[]
-  /** What could not be checked. With any gap, an empty `effects` does not mean that the change is safe. */
+  /** Checks that could not run. If there are any, empty `effects` does not mean the change is safe. */
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
 }

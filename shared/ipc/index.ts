@@ -1,6 +1,6 @@
 /**
- * The contract between renderer and main: every method and stream declared once, the messages
- * that carry them, and one codec for Electron IPC and WebSocket alike.
+ * The IPC contract between renderer and main, with its message types and the codec shared by Electron IPC and
+ * WebSocket.
  */
 
 export type * from './access.ts'

@@ -3,27 +3,27 @@ import { type LogLevelName, logLevels } from './choices.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
 
-/** Where lines come from: one container of one pod. */
+/** A container whose logs are being read. */
 export interface LogSource {
-  /** Counts from 0 in the order in which sources joined; lines name it. */
+  /** Assigned sequentially from 0 as sources are added. */
   readonly id: number
   readonly namespace: string
   readonly pod: string
   readonly container: string
   readonly kind: 'container' | 'init' | 'ephemeral'
   /**
-   * `waiting`: the container has not begun; `live`: followed; `retrying`: the connection was lost
-   * and is made anew; `ended`: the container is over, or nothing more was asked for.
+   * `waiting`: the container has not started. `retrying`: reconnecting. `ended`: the container exited, or all
+   * requested lines were read.
    */
   readonly phase: 'waiting' | 'connecting' | 'live' | 'retrying' | 'ended' | 'failed'
   readonly reason?: AppErrorBody
-  /** Lines read so far, those dropped from memory included. */
+  /** The number of lines read, including evicted ones. */
   readonly lines: number
 }
 
-/** A stretch of a line in one look. Colours are indexes of the 16 of ANSI; 256 and true colours become the nearest. */
+/** A run of styled text. Colors are ANSI indices 0–15; 256-color and RGB map to the nearest. */
 export interface LogSpan {
-  /** UTF-16 units of `text` it covers; the spans of a line cover it from its begin, the rest is plain. */
+  /** In UTF-16 code units. Spans are contiguous from the start of the line; the rest is unstyled. */
   readonly length: number
   readonly color?: number
   readonly background?: number
@@ -35,33 +35,33 @@ export interface LogSpan {
 
 export interface PodLogLine {
   readonly type: 'line'
-  /** Counts up by one with every line and mark, over all sources; never used twice. */
+  /** A unique sequence number across the lines and marks of all sources. */
   readonly number: number
   /** `LogSource.id`. */
   readonly source: number
-  /** RFC 3339 with nanoseconds as the node wrote it; empty where it is unknown. */
+  /** The node's RFC 3339 timestamp with nanoseconds; empty if unknown. */
   readonly time: string
-  /** Without terminal codes. Control characters that were left are shown by the page as marks. */
+  /** Escape sequences are stripped. The renderer shows other control characters as symbols. */
   readonly text: string
   readonly spans: readonly LogSpan[]
   readonly level: LogLevelName | null
-  /** Members of a line that is one JSON object, values as text; null for other lines. */
+  /** The stringified fields of a JSON log line; null for other lines. */
   readonly fields: Readonly<Record<string, string>> | null
-  /** UTF-16 units that were cut off the end of a line that is too long to show; 0 for none. */
+  /** The number of UTF-16 code units truncated from a long line. */
   readonly cut: number
-  /** Whether the search meets it. */
+  /** Whether the line matches the search. */
   readonly isHit: boolean
-  /** Shown around a line that the filter meets, and not met itself. */
+  /** Whether the line is shown only as context around a filter match. */
   readonly isContext: boolean
 }
 
-/** What is not there, said where it is missing. */
+/** An inline notice between log lines. */
 export interface LogMark {
   readonly type: 'mark'
   readonly number: number
-  /** Null: of all. */
+  /** Null if the mark applies to all sources. */
   readonly source: number | null
-  /** In a sentence: lines that were dropped, a gap after a lost connection, a restart, a pod that joined. */
+  /** Describes dropped lines, a connection gap, a restart or a new pod. */
   readonly text: string
   readonly meaning: 'warning' | 'unknown' | 'good'
 }
@@ -70,59 +70,53 @@ export type LogEntry = PodLogLine | LogMark
 
 export interface PodLogFrame {
   readonly sources: readonly LogSource[]
-  /** Pods that belong and cannot be read, and why; what the selector failed with. */
+  /** Errors from the selector or from matching pods that cannot be read. */
   readonly problems: readonly AppErrorBody[]
   /**
-   * Place of `entries[0]` in what the filter lets through, of what is held: as the oldest lines make room,
-   * the places of all others become less, and a window that was asked for by its place moves along.
+   * The index of `entries[0]` among the filtered entries. Evicting old lines shifts the indices, and the
+   * requested window shifts with them.
    */
   readonly start: number
   readonly entries: readonly LogEntry[]
-  /** Entries that the filter lets through, of those held. */
+  /** The number of buffered entries that match the filter. */
   readonly total: number
-  /**
-   * Entries held that a new filter has not been held against yet: what it lets through is shown as it is
-   * found. Absent when it has gone through all.
-   */
+  /** The number of entries that a new filter has yet to scan. Absent once the scan is complete. */
   readonly pending?: number
-  /** Lines in memory, and those that made room for others. */
+  /** The number of lines in memory. */
   readonly held: number
   readonly dropped: number
-  /** Bytes of memory that the lines take, about. */
+  /** Approximate memory use of the buffered lines. */
   readonly bytes: number
   /** Lines in the last second. */
   readonly rate: number
-  /** Lines that came since the pause began; 0 when not paused. */
+  /** The number of lines received while paused. */
   readonly behind: number
   /** Keys of JSON lines, the most frequent first, at most 50. */
   readonly keys: readonly string[]
-  /** Lines in memory by their level, whatever the filter. */
+  /** Buffered line counts by level, ignoring the filter. */
   readonly levels: Readonly<Partial<Record<LogLevelName | 'none', number>>>
-  /** Lines that the search meets among those that the filter lets through; null without a search. */
+  /** The number of search matches among the filtered lines; null without a search. */
   readonly hits: number | null
 }
 
 const text = z.string().max(2000)
 
 const logFilter = z.strictObject({
-  /** Empty: everything. */
+  /** Empty matches every line. */
   text,
   isPattern: z.boolean(),
   isCaseSensitive: z.boolean(),
-  /** Lines without a match instead. */
+  /** Shows non-matching lines instead. */
   isInverted: z.boolean(),
-  /** Empty: all. `none`: lines whose level is not told. */
+  /** Empty for all levels. `none` matches lines with no detected level. */
   levels: z.array(z.enum([...logLevels, 'none'])).max(7),
-  /** All must hold. A line without the key meets `differs` alone. */
+  /** All conditions must match. A line without the key matches only `differs`. */
   fields: z
     .array(z.strictObject({ key: text, how: z.enum(['is', 'differs', 'contains', 'exists']), value: text }))
     .max(20),
-  /** `LogSource.id`s that are left out. */
+  /** IDs of the sources to exclude. */
   hidden: z.array(z.number().int().min(0)).max(10_000),
-  /**
-   * Lines shown before and after each one that is met, as they stand in the log of all sources that are
-   * not hidden; without a `text` none.
-   */
+  /** Lines to show before and after each match, across all visible sources. Requires `text`. */
   around: z.number().int().min(0).max(100),
 })
 export type LogFilter = z.infer<typeof logFilter>
@@ -131,46 +125,43 @@ const logSearch = z.strictObject({ text, isPattern: z.boolean(), isCaseSensitive
 export type LogSearch = z.infer<typeof logSearch>
 
 const logView = z.strictObject({
-  /** `end`: the last `count` entries, and on with what comes. */
+  /** A `start` of `end` tails the last `count` entries. */
   window: z.strictObject({
     start: z.union([z.number().int().min(0), z.literal('end')]),
     count: z.number().int().min(1).max(500),
   }),
   filter: logFilter,
   search: logSearch.nullable(),
-  /** What is shown stands still; lines are read on and kept. */
+  /** Freezes the view while new lines continue to be buffered. */
   isPaused: z.boolean(),
 })
 export type LogView = z.infer<typeof logView>
 
 const logTarget = z.discriminatedUnion('type', [
-  /** A pod, or a workload or Service whose pods are meant: pods join and leave by themselves. */
+  /** A pod, or the pods of a workload or Service, tracked as they are created and deleted. */
   z.strictObject({ type: z.literal('object'), ref: objectRef }),
-  /** Pods by label selector; an empty namespace: all. */
+  /** Pods matching a label selector. An empty namespace means all namespaces. */
   z.strictObject({ type: z.literal('selector'), namespace: z.string().max(253), labelSelector: text }),
 ])
 export type LogTarget = z.infer<typeof logTarget>
 
 const logOptions = z.strictObject({
-  /** Names, or null for all that are no init containers and not ephemeral. */
+  /** Container names, or null for all regular containers. */
   containers: z.array(z.string().max(253)).max(100).nullable(),
-  /** Init and ephemeral containers too. */
+  /** Includes init and ephemeral containers. */
   isAll: z.boolean(),
   follow: z.boolean(),
-  /** Lines from the end of each container; null: from the begin, or from `since`. */
+  /** The number of recent lines per container; null for no limit. */
   tail: z.number().int().min(0).max(10_000_000).nullable(),
-  /** Seconds back; null for no bound. */
+  /** Null for no time limit. */
   sinceSeconds: z.number().int().min(1).nullable(),
-  /** Of the run before the last restart. */
+  /** Reads the logs of the previous container instance. */
   previous: z.boolean(),
 })
 export type LogOptions = z.infer<typeof logOptions>
 
 export const logs = {
-  /**
-   * Follows logs for as long as the stream is open. `session` is chosen by the page, unused before;
-   * the methods below name it.
-   */
+  /** Streams logs. The renderer generates a unique `session` ID, which the methods below refer to. */
   'logs.follow': stateStream<PodLogFrame>()(
     z.strictObject({
       context: contextId,
@@ -182,33 +173,31 @@ export const logs = {
     z.strictObject({ view: logView }),
   ),
   /**
-   * Place (as `PodLogFrame.start`) of the nearest line that the search meets at `from` or behind it, or at
-   * it or before it; null for none. -1: from the first, or from the last. Lines shown for the sake of
-   * others do not count.
+   * Returns the index (as in `PodLogFrame.start`) of the next or previous search match, or null. `from` is
+   * inclusive; -1 starts at the first or last entry. Skips context lines.
    */
   'logs.find': method<number | null>()(
     z.strictObject({ session: z.uuid(), from: z.number().int().min(-1), isBackward: z.boolean() }),
   ),
-  /** One line whole, however long: its text without terminal codes, at most 1 MB of it. */
+  /** Returns a line's full text without escape sequences, up to 1 MB. */
   'logs.line': method<string>()(z.strictObject({ session: z.uuid(), number: z.number().int().min(0) })),
   /**
-   * Writes what is held to a file, without terminal codes, and answers its path; what was dropped is said
-   * in its first line, and marks are lines that begin with `#`. A name that does not end with .log, .txt,
-   * .jsonl or .ndjson gets .log.
-   * `path`: a file that must not be there yet; null: a new one in the user's downloads.
+   * Saves the buffered logs without escape sequences. The first line notes any dropped lines, and marks start
+   * with `#`. `path` must not exist; null uses the downloads folder. Appends .log unless the name ends in
+   * .log, .txt, .jsonl or .ndjson.
    */
   'logs.save': method<{ readonly path: string; readonly lines: number; readonly bytes: number }>()(
     z.strictObject({
       session: z.uuid(),
-      /** Only what the filter lets through. */
+      /** Saves only the lines that match the filter. */
       isFiltered: z.boolean(),
       hasTimes: z.boolean(),
-      /** Pod and container before each line. */
+      /** Prefixes each line with its pod and container. */
       hasSources: z.boolean(),
       path: z.string().max(4096).nullable(),
     }),
   ),
-  /** Text of a stretch of entries, for the clipboard; at most 1 MB. */
+  /** Returns a range of entries as clipboard text, up to 1 MB. */
   'logs.copy': method<string>()(
     z.strictObject({
       session: z.uuid(),

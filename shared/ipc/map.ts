@@ -13,7 +13,7 @@ import { longest, type ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
-/** What a workload's card stands for on the map of a namespace or cluster. */
+/** A workload summary on a namespace or cluster map. */
 export interface WorkloadCard {
   readonly isExpanded: boolean
   readonly pods: number
@@ -27,8 +27,8 @@ export interface MapNode {
   /** Unique within its group, and stable across updates. */
   readonly id: string
   /**
-   * A `stack` stands for several similar objects, such as replicas. A `missing` object is referenced but
-   * does not exist. An `unknown` object is referenced but could not be read.
+   * A `stack` represents several similar objects, such as replicas. A `missing` object is referenced but does
+   * not exist. An `unknown` object is referenced but could not be read.
    */
   readonly type: 'object' | 'stack' | 'missing' | 'unknown'
   /** For example `Deployment`, or `Configuration` for a stack of ConfigMaps, Secrets and ServiceAccounts. */
@@ -39,16 +39,16 @@ export interface MapNode {
   readonly detail: string
   /** Null for stacks and for a selector that matches nothing. */
   readonly object: LinkedObject | null
-  /** The number of objects that the node stands for. */
+  /** The number of objects that the node represents. */
   readonly count: number
   /** The object's own health, the same as in lists. */
   readonly health: Health
-  /** The worst health of what the object owns or depends on. */
+  /** The worst health among the objects that this one owns or depends on. */
   readonly below: HealthState | null
   readonly cause: Cause | null
   /** The ID of the expanded stack that this node came from. Collapse that ID to fold it again. */
   readonly stack: string | null
-  /** The object that an object map is about. */
+  /** True for the focus of an object map. */
   readonly isSubject: boolean
   /** Matches the `find` option. */
   readonly isMatch: boolean
@@ -81,7 +81,7 @@ export interface MapGroup {
   readonly omitted: number
 }
 
-/** How much of the cluster an answer covers. */
+/** How much of the cluster a result covers. */
 export interface Coverage {
   /** False while objects are still loading. Nothing may be shown as healthy until then. */
   readonly complete: boolean
@@ -89,7 +89,7 @@ export interface Coverage {
   readonly unreadable: readonly {
     readonly kind: string
     readonly error: AppErrorBody
-    /** The name of the only object that this gap concerns. */
+    /** Set if only one named object is unreadable. */
     readonly object?: string
   }[]
   /** When the connection was lost, in milliseconds since the epoch. Null while connected. */
@@ -112,7 +112,7 @@ export interface ClusterProblem extends Cause {
   /** The number of topmost owners, including those that are not in `affected`. */
   readonly affectedCount: number
   readonly podCount: number
-  /** From what the API server depends on to the responsible object. */
+  /** The chain from the API server's dependency to the responsible object. */
   readonly chain: readonly LinkedObject[]
   /** A malfunction makes API requests fail. False for a policy that denies as intended. */
   readonly blocksRequests: boolean
@@ -124,7 +124,7 @@ export interface ClusterProblem extends Cause {
   readonly finding: string
 }
 
-/** What one domain contributes to the problem list. */
+/** One domain's contribution to the problem list. */
 export interface FailureReport extends Coverage {
   readonly failures: readonly Failure[]
   /** The number of findings that have not caused a failure. */
@@ -145,7 +145,7 @@ export interface StalledTrace {
 }
 
 export interface ClusterProblems extends Coverage {
-  /** The worst and widest first. At most 100, unless the stream is for the CLI. */
+  /** Sorted by severity and impact. Limited to 100, except for the CLI. */
   readonly problems: readonly ClusterProblem[]
   readonly total: number
   readonly risks: number
@@ -157,8 +157,8 @@ const mapScope = z.discriminatedUnion('type', [
   /** An empty namespace means the whole cluster. */
   z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(longest.namespace) }),
   /**
-   * `isFlat` gives every object its own node and raises the node limit. `isBrief` looks only at the kinds
-   * that a built-in object usually owns, which saves a request for each other kind.
+   * `isFlat` gives every object its own node and raises the node limit. `isBrief` checks only the kinds that
+   * a built-in object usually owns, which saves a request for each other kind.
    */
   z.strictObject({
     type: z.literal('object'),

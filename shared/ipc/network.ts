@@ -13,7 +13,7 @@ const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
   question: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
   matrix: z.boolean().optional(),
-  /** Two namespaces. An empty one stands for external addresses. */
+  /** A pair of namespaces. An empty string means external addresses. */
   cell: z.strictObject({ from: peer, to: peer }).optional(),
   /** A workload or a policy. */
   peersOf: peer.optional(),
@@ -24,7 +24,7 @@ const networkQuery = z.strictObject({
 export type NetworkQuery = z.infer<typeof networkQuery>
 
 export interface WorkloadMatrix {
-  /** As a question accepts them. */
+  /** Peers in query syntax. */
   readonly from: readonly string[]
   readonly to: readonly string[]
   /** Indexes into `outcomes`, by source and then by target. */
@@ -32,11 +32,11 @@ export interface WorkloadMatrix {
   readonly outcomes: readonly { readonly reach: Reach; readonly ports: string }[]
 }
 
-/** Peers that have the same ports. A namespace or a cluster stands for all of its workloads. */
+/** Peers that have the same ports. A namespace or cluster represents all of its workloads. */
 export interface PeerGroup {
   readonly type: 'workload' | 'namespace' | 'cluster' | 'addresses'
   readonly title: string
-  /** A member, as a question accepts it. */
+  /** One member, in query syntax. */
   readonly example: string
   readonly kind: string
   readonly ports: string
@@ -50,13 +50,13 @@ export interface NetworkPeers {
   readonly targets: readonly PeerGroup[]
 }
 
-/** A string in place of a part says why it has no result. */
+/** A part that failed is an error message string. */
 export interface NetworkResult {
   readonly workloads: readonly NetworkRef[]
   readonly services: readonly NetworkRef[]
   readonly policies: readonly NetworkRef[]
   readonly problems: readonly NetworkProblem[]
-  /** Why the answers may be wrong: malformed policies, and policies that are not evaluated. */
+  /** Reasons the results may be wrong, such as malformed or unevaluated policies. */
   readonly incomplete: readonly string[]
   /** False if `incomplete` has a reason or a source is unreadable. Every verdict is then unknown. */
   readonly isComplete: boolean
@@ -69,7 +69,7 @@ export interface NetworkResult {
 
 export interface NetworkState {
   readonly sources: readonly SourceNote[]
-  /** Null until all sources have loaded and the current query is answered. */
+  /** Null until all sources have loaded and the current query has been evaluated. */
   readonly result: NetworkResult | null
 }
 

@@ -3,23 +3,23 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
-/** One version of an object that was seen, or that the cluster keeps. */
+/** An observed or stored version of an object. */
 export interface Revision {
-  /** Opaque; ask for its object with `objects.revision`. */
+  /** An opaque ID for `objects.revision`. */
   readonly id: string
-  /** `seen`: since the object was opened; `kept`: a ReplicaSet or ControllerRevision of the cluster. */
+  /** `seen`: observed since the object was opened. `kept`: from a ReplicaSet or ControllerRevision. */
   readonly origin: 'seen' | 'kept'
-  /** `template`: only the pod template is kept, as `spec.template` of an otherwise empty object. */
+  /** For `template`, the object contains only `spec.template`. */
   readonly part: 'object' | 'template'
-  /** What it is in words, e.g. `resourceVersion 4711` or `ReplicaSet web-5d4f, revision 3`. */
+  /** For example `resourceVersion 4711` or `ReplicaSet web-5d4f, revision 3`. */
   readonly label: string
   /** Milliseconds since the epoch. */
   readonly at: number
-  /** Managers that wrote since the revision before, where managedFields tell. */
+  /** Field managers that wrote since the previous revision, according to `managedFields`. */
   readonly managers: readonly string[]
-  /** Nothing but status and server-set fields changed since the revision before, as far as the generation tells. */
+  /** Only status and server-set fields changed, judging by the generation. */
   readonly isStatusOnly: boolean
-  /** Its generation rose, and it is again as it was twice before: writers undo each other. */
+  /** The generation increased but the content reverted again, so writers are undoing each other. */
   readonly isPingPong?: boolean
 }
 
@@ -32,11 +32,11 @@ export type ObjectPhase =
 
 export interface ObjectState {
   readonly status: ObjectPhase
-  /** The object whole, managedFields included. Values of Secrets are replaced by their size. */
+  /** The full object, including `managedFields`. Secret values are replaced by their size. */
   readonly object: KubeObject | null
-  /** Newest first: those seen, then those kept. */
+  /** Observed revisions, then stored ones, each newest first. */
   readonly revisions: readonly Revision[]
-  /** Why the revisions that the cluster keeps may be missing; absent when they were read. */
+  /** Set if the stored revisions could not be read. */
   readonly keptError?: AppErrorBody
 }
 
@@ -48,6 +48,6 @@ export const objects = {
   'objects.revision': method<KubeObject>()(
     z.strictObject({ context: contextId, ref: objectRef, id: z.string() }),
   ),
-  /** One value of a Secret in clear (base64), on the user's explicit wish. */
+  /** Returns an unmasked, base64-encoded Secret value. Called only on explicit user request. */
   'objects.reveal': method<string>()(z.strictObject({ context: contextId, ref: objectRef, key: z.string() })),
 }

@@ -8,29 +8,29 @@ const pairs = z.record(z.string().max(400), z.string().max(300_000).nullable())
 const propagation = z.enum(['Background', 'Foreground', 'Orphan'])
 const bytes = z.instanceof(Uint8Array)
 
-/** What can be done to objects beside editing their text. Each becomes a plan (see writes.ts). */
+/** Actions on objects other than editing their YAML. Each produces a `Plan`. */
 export const operation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('scale'), replicas: z.int().min(0).max(1_000_000) }),
   z.strictObject({ type: z.literal('restart') }),
   z.strictObject({ type: z.literal('pause') }),
   z.strictObject({ type: z.literal('resume') }),
-  /** To a revision of a Deployment, StatefulSet or DaemonSet; 0: the one before. */
+  /** For a Deployment, StatefulSet or DaemonSet. Revision 0 means the previous one. */
   z.strictObject({ type: z.literal('rollBack'), revision: z.int().min(0) }),
   z.strictObject({ type: z.literal('cordon') }),
   z.strictObject({ type: z.literal('uncordon') }),
   z.strictObject({
     type: z.literal('drain'),
-    /** Seconds; -1: each pod's own. */
+    /** In seconds; -1 uses each pod's grace period. */
     grace: z.int().min(-1).max(86_400),
-    /** Seconds after which what is left is reported; 0: no limit. */
+    /** Seconds to wait before reporting the remaining pods; 0 waits indefinitely. */
     timeout: z.int().min(0).max(86_400),
-    /** Pods with emptyDir volumes, whose contents are lost. */
+    /** Also evicts pods with emptyDir volumes, losing their data. */
     deletesEmptyDir: z.boolean(),
-    /** Pods that nothing makes anew. */
+    /** Also evicts pods that have no controller. */
     deletesUnmanaged: z.boolean(),
     podSelector: z.string().max(1000),
   }),
-  /** `null` removes. */
+  /** A null value removes the key. */
   z.strictObject({ type: z.literal('labels'), changes: pairs }),
   z.strictObject({ type: z.literal('annotations'), changes: pairs }),
   z.strictObject({
@@ -54,7 +54,7 @@ export const operation = z.discriminatedUnion('type', [
       .max(100),
   }),
   z.strictObject({ type: z.literal('evict'), grace: z.int().min(-1).max(86_400) }),
-  /** Of a running pod (subresource resize): quantities by container; empty text removes one. */
+  /** Uses the pod's `resize` subresource. An empty quantity removes the request or limit. */
   z.strictObject({
     type: z.literal('resize'),
     containers: z.record(
@@ -65,14 +65,14 @@ export const operation = z.discriminatedUnion('type', [
       }),
     ),
   }),
-  /** Of the pod template of a workload, or of a pod (image only). */
+  /** Edits a workload's pod template. For a pod, only the image can change. */
   z.strictObject({
     type: z.literal('containers'),
     containers: z.record(
       z.string(),
       z.strictObject({
         image: z.string().max(1000).optional(),
-        /** `null` removes; a value replaces one with `valueFrom` too. */
+        /** Null removes the variable. A value also replaces `valueFrom`. */
         env: pairs.optional(),
         requests: z.record(z.string(), z.string().max(60)).optional(),
         limits: z.record(z.string(), z.string().max(60)).optional(),
@@ -82,7 +82,7 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('token'),
     audiences: z.array(z.string().max(1000)).max(20),
-    /** Seconds; 0: the server's choice. */
+    /** The token lifetime; 0 uses the server default. */
     seconds: z.int().min(0).max(1_000_000_000),
     boundPod: name,
   }),
@@ -91,21 +91,21 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('bind'), node: name }),
   z.strictObject({ type: z.literal('suspend') }),
   z.strictObject({ type: z.literal('unsuspend') }),
-  /** A Job from a CronJob. */
+  /** Creates a Job from a CronJob. */
   z.strictObject({ type: z.literal('trigger'), jobName: name }),
-  /** Keys of a ConfigMap or Secret, bytes as they are; `null` removes one. */
+  /** Sets ConfigMap or Secret keys to raw bytes. Null removes a key. */
   z.strictObject({
     type: z.literal('keys'),
     set: z.record(z.string().max(253), bytes.nullable()),
-    /** Values as they were when they were shown: a change of one that is another by now is refused. */
+    /** The values the user saw. The write is rejected if a key being set has changed since. */
     shown: z.record(z.string().max(253), bytes).optional(),
   }),
   z.strictObject({
     type: z.literal('delete'),
     propagation: propagation.nullable(),
-    /** Seconds; -1: each object's own. 0 is for those who know. */
+    /** In seconds; -1 uses each object's grace period and 0 forces deletion. */
     grace: z.int().min(-1).max(86_400),
-    /** Refuse where the object was made anew (uid) or changed (version) since it was shown. */
+    /** Fails if the object was recreated (`uid`) or modified (`version`) since it was shown. */
     preconditions: z.enum(['none', 'uid', 'version']),
   }),
   z.strictObject({
@@ -121,15 +121,15 @@ export const operation = z.discriminatedUnion('type', [
 export type Operation = z.infer<typeof operation>
 export type OperationType = Operation['type']
 
-/** Why an object that is being deleted is still there. */
+/** Explains why a terminating object still exists. */
 export interface StuckDeletion {
   readonly since: number
-  /** Each finalizer with who clears it, as far as known, and whether that one is there and well. */
+  /** Each finalizer with its controller, if known, and that controller's health. */
   readonly finalizers: readonly { readonly name: string; readonly owner: string; readonly state: string }[]
   readonly causes: readonly Consequence[]
 }
 
-/** Objects that go, or stay behind, when one is deleted. */
+/** The dependents that a deletion would remove or orphan. */
 export interface DeletionPreview {
   readonly consequences: readonly Consequence[]
   readonly dependents: readonly {
@@ -138,7 +138,7 @@ export interface DeletionPreview {
     readonly depth: number
     readonly isBlocking: boolean
   }[]
-  /** False where a kind could not be read; the consequences name it. */
+  /** False if a kind could not be read; `consequences` names it. */
   readonly isComplete: boolean
 }
 
@@ -146,17 +146,17 @@ export interface DeletionPreview {
 export interface KeyValue {
   readonly key: string
   readonly bytes: number
-  /** `text`: UTF-8 throughout. */
+  /** `text` if the value is valid UTF-8. */
   readonly form: 'text' | 'binary'
   readonly isSecret: boolean
 }
 
 export const operations = {
-  /** What an operation on these objects (of one kind) would do; writes nothing. */
+  /** Plans an operation on objects of one kind, without writing anything. */
   'operations.plan': method<Plan>()(
     z.strictObject({ context: contextId, targets: z.array(objectRef).min(1).max(10_000), operation }),
   ),
-  /** The right that the user lacks for an operation on every one of these objects, as a sentence; else null. */
+  /** Describes the missing permission if the operation is forbidden on every target; otherwise null. */
   'operations.denial': method<string | null>()(
     z.strictObject({
       context: contextId,
@@ -164,7 +164,7 @@ export const operations = {
       type: z.enum(operation.options.map(({ shape }) => shape.type.value)),
     }),
   ),
-  /** Revisions that a workload can go back to, newest first. */
+  /** Lists the revisions available for rollback, newest first. */
   'operations.revisions': method<
     readonly {
       readonly revision: number
@@ -173,7 +173,6 @@ export const operations = {
       readonly cause: string
       readonly images: readonly string[]
       readonly isCurrent: boolean
-      /** The pod template as it was. */
       readonly template: Readonly<Record<string, unknown>>
     }[]
   >()(z.strictObject({ context: contextId, ref: objectRef })),
@@ -186,11 +185,11 @@ export const operations = {
     }),
   ),
   'operations.keys': method<readonly KeyValue[]>()(z.strictObject({ context: contextId, ref: objectRef })),
-  /** One value, byte-identical, on the user's explicit wish. */
+  /** Returns a key's raw bytes. Called only on explicit user request. */
   'operations.keyValue': method<Uint8Array>()(
     z.strictObject({ context: contextId, ref: objectRef, key: z.string().max(253) }),
   ),
-  /** Writes one value, byte-identical, as a new file named as the key into a folder of the engine's machine. */
+  /** Saves a key's raw bytes to a new file, named after the key, on the engine's machine. */
   'operations.saveKey': method<{ readonly path: string }>()(
     z.strictObject({
       context: contextId,

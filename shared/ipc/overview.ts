@@ -4,33 +4,33 @@ import { method, stateStream } from './define.ts'
 import type { Meaning } from './meaning.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-/** How one kind that a card needs is doing. */
+/** The load state of a kind that an overview card depends on. */
 export interface OverviewSource {
   readonly kind: string
-  /** Null when the server offers no such kind. */
+  /** Null if the kind is not served. */
   readonly resource: Resource | null
   readonly state: 'loading' | 'live' | 'stale' | 'unreadable' | 'notServed'
-  /** While loading: objects received, and how many there are where the server says. */
+  /** Loading progress. `expected` is null if the server reports no total. */
   readonly received: number
   readonly expected: number | null
-  /** With `stale`: milliseconds since the epoch at which the figures were last right. */
+  /** When `stale`, the time the data was last current, in milliseconds since the epoch. */
   readonly since: number
-  /** With `unreadable` or `stale`, and with `live` if objects may be missing. */
+  /** Set when `unreadable` or `stale`, and when `live` if objects may be missing. */
   readonly error: AppErrorBody | null
-  /** The namespaces that the figures stand for; empty: everything. */
+  /** The namespaces covered; empty for all. */
   readonly namespaces: readonly string[]
 }
 
-/** How many objects are in one state, and the filter under which a list shows exactly these. */
+/** The number of objects in one state. */
 export interface Tally {
   readonly state: string
   readonly meaning: Meaning | null
   readonly count: number
-  /** Text of a list's filter; null where no filter of a list tells these rows from others. */
+  /** The list filter that selects exactly these objects, or null if there is none. */
   readonly filter: string | null
 }
 
-/** A kind and its objects by state, the worst states first. */
+/** Object counts by state for one kind, worst state first. */
 export interface KindTallies {
   readonly source: OverviewSource
   readonly total: number
@@ -40,32 +40,32 @@ export interface KindTallies {
 export interface HealthCheck {
   readonly name: string
   readonly isHealthy: boolean
-  /** What the server says of a failed check; often `reason withheld`. */
+  /** The server's explanation of a failure; often `reason withheld`. */
   readonly reason: string
 }
 
-/** The answer of `/livez?verbose` or `/readyz?verbose`. */
+/** The parsed response from `/livez?verbose` or `/readyz?verbose`. */
 export interface HealthReport {
   readonly path: '/livez' | '/readyz'
   readonly state: 'loading' | 'good' | 'bad' | 'unreadable'
-  /** Empty where the server answers without naming its checks. */
+  /** Empty if the response lists no checks. */
   readonly checks: readonly HealthCheck[]
   readonly error: AppErrorBody | null
-  /** Milliseconds since the epoch of the last answer; 0 before it. */
+  /** The time of the last response in milliseconds since the epoch, or 0. */
   readonly checkedAt: number
 }
 
 export interface ServerFacts {
   /** gitVersion; empty before it is known. */
   readonly version: string
-  /** e.g. `linux/amd64`; empty where the server does not say. */
+  /** For example `linux/amd64`; empty if not reported. */
   readonly platform: string
   /** The newest kubelet version in a snapshot. Absent otherwise. */
   readonly kubeletVersion?: string
   readonly error: AppErrorBody | null
 }
 
-/** Nodes under one of the pressures that a kubelet reports. */
+/** The nodes that report a pressure condition. */
 export interface NodePressure {
   readonly condition: string
   readonly nodes: readonly string[]
@@ -81,12 +81,11 @@ export interface NodeFacts {
   readonly pressures: readonly NodePressure[]
 }
 
-/** A certificate with where it stands. */
 export interface CertificatePlace {
   readonly place: 'server' | 'client' | 'authority' | 'apiService' | 'conversion' | 'tlsSecret'
-  /** The object that holds it; null for those of the connection. */
+  /** The object that contains the certificate; null for connection certificates. */
   readonly ref: ObjectRef | null
-  /** Name of that object, or what the certificate is. */
+  /** The object's name, or a description of the certificate. */
   readonly name: string
   readonly subject: string
   readonly issuer: string
@@ -110,20 +109,20 @@ export interface ControlPlane {
   readonly health: readonly HealthReport[]
   readonly certificates: {
     readonly sources: readonly OverviewSource[]
-    /** Those that last the shortest first. */
+    /** Earliest expiry first. */
     readonly items: readonly CertificatePlace[]
-    /** Bundles in which no certificate could be read, by the name of their object. */
+    /** Names of objects whose bundle has no readable certificate. */
     readonly undecodable: readonly string[]
-    /** Why nothing is known of the connection's own certificates; empty when something is. */
+    /** Why the connection's certificates are unavailable; empty if they are known. */
     readonly connection: '' | 'plain' | 'notVerified' | 'notYetSeen'
   }
 }
 
 export interface TlsSecretCertificates {
   readonly items: readonly CertificatePlace[]
-  /** Secrets of the type `kubernetes.io/tls` that were read. */
+  /** The number of `kubernetes.io/tls` Secrets read. */
   readonly read: number
-  /** Names of those without a readable certificate. */
+  /** Names of Secrets without a readable certificate. */
   readonly undecodable: readonly string[]
   readonly isComplete: boolean
 }
@@ -131,9 +130,6 @@ export interface TlsSecretCertificates {
 export const overview = {
   'overview.view': stateStream<Overview>()(z.strictObject({ context: contextId }), nothing),
   'overview.controlPlane': stateStream<ControlPlane>()(z.strictObject({ context: contextId }), nothing),
-  /**
-   * Reads the Secrets of the type `kubernetes.io/tls`, and of each only `tls.crt`; nothing else of
-   * them is kept. Only when a person asks.
-   */
+  /** Reads `kubernetes.io/tls` Secrets, retaining only `tls.crt`. Called only on user request. */
   'overview.tlsSecrets': method<TlsSecretCertificates>()(z.strictObject({ context: contextId })),
 }

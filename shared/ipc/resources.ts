@@ -3,11 +3,11 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-/** What a server offers. A group that failed is named in `failures`; the others stay usable. */
+/** The resources that the API server serves. A failed group does not affect the others. */
 export interface Discovery {
   readonly resources: readonly ResourceInfo[]
   readonly failures: readonly DiscoveryFailure[]
-  /** Milliseconds since the epoch of the last complete read; 0 before it. */
+  /** The time of the last complete refresh in milliseconds since the epoch, or 0. */
   readonly readAt: number
 }
 
@@ -16,27 +16,26 @@ export interface DiscoveryFailure {
   readonly error: AppErrorBody
 }
 
-/** OpenAPI v3 schema of a kind with every `$ref` it needs beside it. */
+/** A kind's OpenAPI v3 schema and all schemas it references. */
 export interface KindSchema {
-  /** Name in `schemas` of the kind itself. */
+  /** The kind's key in `schemas`. */
   readonly root: string
   readonly schemas: Readonly<Record<string, unknown>>
 }
 
 export const resources = {
   'resources.discovery': stateStream<Discovery>()(z.strictObject({ context: contextId }), nothing),
-  /** Reads discovery again now. */
   'resources.refresh': method<null>()(z.strictObject({ context: contextId })),
   'resources.schema': method<KindSchema>()(
     z.strictObject({ context: contextId, group: z.string(), version: z.string(), kind: z.string() }),
   ),
-  /** Namespaces that may be read: listed where allowed, else those that are named somewhere. */
+  /** Streams the namespace list, falling back to known namespaces if listing is forbidden. */
   'resources.namespaces': stateStream<NamespaceList>()(z.strictObject({ context: contextId }), nothing),
 }
 
 export interface NamespaceList {
   readonly names: readonly string[]
-  /** False when the list of namespaces is denied and `names` are the named, readable ones. */
+  /** False if listing is forbidden, so `names` has only the known, readable namespaces. */
   readonly complete: boolean
   readonly error?: AppErrorBody
 }

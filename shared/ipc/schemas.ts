@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { longest } from '#shared/kube/index.ts'
 
-// The page's policy forbids code made from text; zod would otherwise compile its parsers.
+// The Content Security Policy forbids `eval`, which zod uses to compile its parsers.
 z.config({ jitless: true })
 
 export const nothing = z.strictObject({})

@@ -24,7 +24,7 @@ export interface SkippedResource {
 }
 
 export interface SearchResults {
-  /** The query that these results answer. */
+  /** The query that produced these results. */
   readonly text: string
   /** Why the query is invalid. Empty for a valid query. */
   readonly error: string
@@ -43,8 +43,8 @@ const text = z.string().max(2048)
 
 export const search = {
   /**
-   * Searches the open contexts by name or label. The first query of a stream lists the metadata of all
-   * objects again. Send later queries as updates, which are answered from memory.
+   * Searches the open contexts by name or label. A stream's first query relists the metadata of all objects.
+   * Send later queries as updates, which are served from memory.
    */
   'search.objects': stateStream<SearchResults>()(
     z.strictObject({

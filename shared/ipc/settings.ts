@@ -2,17 +2,17 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import { method, stateStream } from './define.ts'
 import { nothing, objectRef, z } from './schemas.ts'
 
-/** How objects are shown as text. Sizes are pixels. */
+/** YAML editor settings. `fontSize` is in pixels. */
 const editorSchema = z.strictObject({
   wraps: z.boolean(),
   fontSize: z.int().min(9).max(24),
-  /** Also managedFields and the last-applied annotation, from the start. */
+  /** Shows `managedFields` and the last-applied annotation by default. */
   showsManagedFields: z.boolean(),
   indentGuides: z.boolean(),
 })
 export type EditorSettings = import('zod').infer<typeof editorSchema>
 
-/** Open tabs as addresses, by context ID. */
+/** The routes of open tabs, by context ID. */
 const tabsSchema = z.record(
   z.string(),
   z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() }),
@@ -35,42 +35,42 @@ const protectedId = z
     'A context ID is the absolute path of a kubeconfig, "#" and the context name. To match contexts by name, use "protectedContexts".',
   )
 
-/** Preferences on disk. All have defaults; unknown keys of the file are kept. */
+/** Persisted preferences. Every key has a default, and unknown keys in the file are preserved. */
 export const settingsSchema = z.strictObject({
   theme: z.enum(['system', 'light', 'dark']),
   density: z.enum(['compact', 'comfortable']),
-  /** Files and folders of kubeconfigs besides KUBECONFIG. */
+  /** Kubeconfig files and folders to load in addition to KUBECONFIG. */
   kubeconfigPaths: z.array(z.string()),
-  /** Namespaces that the user named, by context id: candidates where they may not be listed. */
+  /** User-entered namespaces by context ID, used when listing namespaces is forbidden. */
   namespaces: z.record(z.string(), z.array(z.string())),
   /**
-   * Namespaces of which something was read, by context id, the latest first and no more than
-   * `mostUsedNamespaces`: candidates where the namespaces may not be listed.
+   * Recently used namespaces by context ID, newest first, up to `maxUsedNamespaces`. Used when listing
+   * namespaces is forbidden.
    */
   usedNamespaces: z.record(z.string(), z.array(z.string())),
-  /** Namespaces that lists open in, by context id. Empty: all. No entry: the kubeconfig's namespace. */
+  /** The initial namespace filter by context ID. Empty means all; unset uses the kubeconfig's. */
   defaultNamespaces: z.record(z.string(), z.array(z.string())),
-  /** Patterns (`*` and `?`) of context names that are protected. */
+  /** Glob patterns (`*` and `?`) for the names of read-only contexts. */
   protectedContexts: z.array(z.string()),
-  /** Ids of contexts that are protected whatever their name. */
+  /** IDs of contexts that are read-only regardless of name. */
   protectedIds: z.array(protectedId),
-  /** Patterns (`*` and `?`) of names of contexts whose name has to be typed before anything is written to them. */
+  /** Glob patterns for contexts that require typing their name to confirm a write. */
   confirmTyping: z.array(z.string()),
   /** Names to show instead of those in the kubeconfig, by context ID. */
   contextAliases: z.record(z.string(), z.string().max(100)),
-  /** Colour index 0–11 by context id. */
+  /** Color index (0–11) by context ID. */
   colours: z.record(z.string(), z.int().min(0).max(11)),
-  /** Contexts for which the use of another file's credentials was agreed to. */
+  /** Contexts that the user has allowed to use credentials from another file. */
   consents: z.array(z.string()),
-  /** Milliseconds since the epoch of the last opening, by context id. */
+  /** Milliseconds since the epoch, by context ID. */
   lastOpened: z.record(z.string(), z.number()),
   /** The tabs of window 0. */
   tabs: tabsSchema,
   /** The tabs and dock of the other windows, by window index. */
   windows: z.record(z.string(), layoutSchema),
-  /** Contexts of the rail in their order, open or left open when Gatehouse ended. */
+  /** The contexts in the rail, in order, including those left open at exit. */
   rail: z.array(z.string()),
-  /** How lists of a kind stand, by `apps/deployments`: columns that are shown, and widths in pixels. */
+  /** Column visibility and pixel widths by kind, e.g. `apps/deployments`. */
   lists: z.record(
     z.string(),
     z.strictObject({
@@ -79,9 +79,9 @@ export const settingsSchema = z.strictObject({
       widths: z.record(z.string(), z.int().min(24).max(4000)),
     }),
   ),
-  /** Pinned kinds as `group/version/resource` keys without version: `apps/deployments`. */
+  /** Pinned kinds as `group/resource`, e.g. `apps/deployments`. */
   pinned: z.array(z.string()),
-  /** Dumps that are listed as contexts until removed: their context ids and paths. */
+  /** Snapshots, which are listed as contexts until removed. */
   snapshots: z.array(
     z.strictObject({
       id: z.string(),
@@ -89,9 +89,9 @@ export const settingsSchema = z.strictObject({
       assumeComplete: z.literal(true).optional(),
     }),
   ),
-  /** The Service that may be asked for histories through the API server, by context id: `namespace/scheme:name:port`. */
+  /** The Prometheus Service to query via the API server, by context ID: `namespace/scheme:name:port`. */
   prometheus: z.record(z.string(), z.string()),
-  /** Port-forwards that were started and not forgotten; none of them starts by itself. */
+  /** Saved port-forwards. They never start automatically. */
   forwards: z.array(
     z.strictObject({
       id: z.string(),
@@ -103,7 +103,7 @@ export const settingsSchema = z.strictObject({
         z.strictObject({
           asked: z.string(),
           local: z.int().min(1).max(65_535),
-          /** As it was last known; 0: not known. */
+          /** The last resolved port; 0 if unknown. */
           remote: z.int().min(0).max(65_535),
           scheme: z.enum(['http', 'https', '']),
         }),
@@ -113,7 +113,7 @@ export const settingsSchema = z.strictObject({
   /** The absolute path of the opa program. Empty means that PATH is searched. */
   opaPath: z.string().max(4096),
   editor: editorSchema,
-  /** What comparisons overlook; paths by kind as `apps/deployments`, empty for all kinds. */
+  /** Diff ignore rules. `paths` is keyed by kind, e.g. `apps/deployments`, or `''` for all kinds. */
   compare: z.strictObject({
     serverFields: z.boolean(),
     defaults: z.boolean(),
@@ -121,26 +121,26 @@ export const settingsSchema = z.strictObject({
   }),
   /** The dock of window 0. */
   dock: dockSchema,
-  /** What debug containers were last made with. */
+  /** The last-used debug container options. */
   debug: z.strictObject({
     image: z.string(),
     profile: z.enum(['general', 'baseline', 'restricted', 'netadmin', 'sysadmin']),
   }),
-  /** Keys by action, in place of those it comes with; an empty list takes them all away. */
+  /** Key binding overrides by action. An empty list unbinds the action. */
   shortcuts: z.record(z.string(), z.array(z.string())),
 })
 export type Settings = import('zod').infer<typeof settingsSchema>
 
 export const mostUsedNamespaces = 20
 
-/** `drafts`: texts that are not written yet. `journal`: the record of what was written, by which writes are undone. */
+/** `drafts` are unapplied edits. `journal` is the write history used for undo. */
 const storedWhat = z.enum(['settings', 'log', 'pasted', 'drafts', 'journal'])
 export type StoredWhat = import('zod').infer<typeof storedWhat>
 
-/** Something that Gatehouse keeps on this machine. */
+/** Data that Gatehouse stores locally. */
 export interface StoredItem {
   readonly what: StoredWhat
-  /** The file, or the folder of the files. */
+  /** A file or folder. */
   readonly path: string
   readonly files: number
   readonly bytes: number
@@ -148,19 +148,19 @@ export interface StoredItem {
 
 export const settings = {
   'settings.get': stateStream<Settings>()(nothing, nothing),
-  /** Why the file could not be used or written as it is; null when all is well. */
+  /** The error from loading or saving the settings file, or null. */
   'settings.problem': stateStream<AppErrorBody | null>()(nothing, nothing),
   'settings.change': method<null>()(settingsSchema.partial()),
   /** Saves the tabs or dock of one window without touching those of the others. */
   'settings.saveLayout': method<null>()(layoutSchema.partial().extend({ window: z.int().min(0) })),
-  /** What is kept on this machine, as the disk has it now. */
+  /** Lists locally stored data with its current size on disk. */
   'settings.stored': method<readonly StoredItem[]>()(nothing),
-  /** Licences of what the program is made of; null where it runs from its sources. */
+  /** Returns third-party licenses, or null when running from source. */
   'settings.licences': method<string | null>()(nothing),
   /**
-   * Empties what is kept: the log, the pasted kubeconfigs with their contexts, drafts but those that are
-   * being written, the journal with the way back of its writes. `settings` brings every preference back to
-   * how it comes. @throws AppError `badConfig` when the disk refuses
+   * Clears a category of stored data. Clearing pasted kubeconfigs removes their contexts, drafts in use are
+   * kept, and cleared history cannot be undone. `settings` restores the defaults.
+   * @throws AppError `badConfig` on a file system error
    */
   'settings.clear': method<null>()(z.strictObject({ what: storedWhat })),
 }

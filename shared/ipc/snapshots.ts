@@ -3,18 +3,18 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-/** Something in a dump that could not be read, and where. */
+/** An error from reading a snapshot file. */
 export interface SnapshotProblem {
-  /** Path of the file; inside an archive `dump.tar.gz » pods.yaml`. */
+  /** The file path, or `dump.tar.gz » pods.yaml` for an archive member. */
   readonly file: string
-  /** 1-based; absent where no line is to blame. */
+  /** 1-based; absent if the error has no position. */
   readonly line?: number
   readonly message: string
-  /** The object is there another time, as another: it was read, and is left out. */
+  /** The object was skipped because the snapshot has a different copy of it. */
   readonly isDuplicate?: true
 }
 
-/** How far the reading of a dump is. Nothing is read before its context is opened. */
+/** Loading progress. A snapshot is not read until its context is opened. */
 export type SnapshotPhase =
   | { readonly phase: 'closed' }
   | {
@@ -30,14 +30,14 @@ export type SnapshotPhase =
       readonly files: number
       readonly objects: number
       readonly kinds: number
-      /** `GROUP/RESOURCE` of the kinds that the dump holds; of others it says nothing. */
+      /** The included kinds as `GROUP/RESOURCE`. Other kinds are unknown rather than empty. */
       readonly held: readonly string[]
-      /** The newest time that an object says anything of, in milliseconds since the epoch; 0 without any. */
+      /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
       readonly newest: number
     }
   | { readonly phase: 'failed'; readonly error: AppErrorBody }
 
-/** A dump: files, folders and archives opened together as one context. */
+/** A set of files, folders and archives opened as one context. */
 export interface Snapshot {
   readonly context: ContextId
   readonly name: string
@@ -45,10 +45,10 @@ export interface Snapshot {
   /** The files are assumed to be the whole cluster. */
   readonly assumeComplete?: true
   readonly status: SnapshotPhase
-  /** The first thousand problems of the last reading. */
+  /** The first 1,000 problems from the last load. */
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number
-  /** Sentences on what was left aside as it holds no objects, e.g. `1,204 log files were skipped.` */
+  /** Notes about skipped files, e.g. `1,204 log files were skipped.` */
   readonly notes?: readonly string[]
   /** The notes that can change a verdict, which the CLI prints. */
   readonly warnings?: readonly string[]
@@ -57,9 +57,9 @@ export interface Snapshot {
 export const snapshots = {
   'snapshots.list': stateStream<readonly Snapshot[]>()(nothing, nothing),
   /**
-   * Lists the paths (absolute, or with `~/`) as one context, remembered until removed; the same paths
-   * again give the same context. Reading starts with `contexts.open` and is cancelled by
-   * `contexts.close`. Fails with kind `invalid` for a path that is not there.
+   * Registers paths (absolute or starting with `~/`) as a persistent context. Idempotent. `contexts.open`
+   * starts loading and `contexts.close` cancels it.
+   * @throws AppError `invalid` if a path does not exist
    */
   'snapshots.add': method<{ readonly context: ContextId }>()(
     z.strictObject({ paths: z.array(z.string().min(1).max(4096)).min(1).max(100) }),
@@ -69,6 +69,6 @@ export const snapshots = {
     z.strictObject({ context: contextId, assumeComplete: z.boolean() }),
   ),
   'snapshots.remove': method<null>()(z.strictObject({ context: contextId })),
-  /** Entries of the file system that complete a path being typed; folders end with the separator. */
+  /** Returns path completions. Folders end with the path separator. */
   'snapshots.completePath': method<readonly string[]>()(z.strictObject({ prefix: z.string().max(4096) })),
 }

@@ -7,16 +7,13 @@ import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
 export interface Column {
   readonly name: string
   readonly description: string
-  /** `date`: cells are milliseconds since the epoch (age ticks in the renderer). */
+  /** `date` cells are milliseconds since the epoch, rendered as a live age. */
   readonly type: 'string' | 'number' | 'integer' | 'boolean' | 'date'
-  /** 0: shown always; 1 and up: wide. */
+  /** 0 is always shown; higher values appear only in wide mode. */
   readonly priority: number
 }
 
-/**
- * A cell as drawn. `since` marks a time that ticks: the renderer shows `prefix`, the age of
- * `since`, then `suffix`, e.g. `3 (` + `5m` + ` ago)`.
- */
+/** The object form renders a live age between `prefix` and `suffix`, e.g. `3 (5m ago)`. */
 export type Cell =
   | string
   | number
@@ -25,17 +22,17 @@ export type Cell =
   | { readonly prefix: string; readonly since: number; readonly suffix: string }
 
 export interface Row {
-  /** Context, namespace and name in one; stable over updates. */
+  /** A stable key built from the context, namespace and name. */
   readonly key: string
   readonly context: ContextId
   readonly namespace: string
   readonly name: string
   readonly uid: string
   readonly cells: readonly Cell[]
-  /** Milliseconds since the epoch of creation; 0 when unknown. */
+  /** Milliseconds since the epoch; 0 if unknown. */
   readonly created: number
   readonly deleting: boolean
-  /** Milliseconds since the epoch of the last change after the first list; 0 when unchanged. */
+  /** When the row last changed after the initial list, in epoch milliseconds; 0 if it has not. */
   readonly changed: number
   /** Absent for kinds whose rows do not determine their health. */
   readonly health?: Health
@@ -44,13 +41,13 @@ export interface Row {
 /** `unconfirmed`: the list was just read, and it is not yet known whether watch events arrive. */
 export type WatchFallback = 'unconfirmed' | 'listWatch' | 'polling'
 
-/** Why rows are as they are, one for each source (context and namespace scope). */
+/** The load state of one source (a context and namespace scope). */
 export type SourcePhase =
   | { readonly phase: 'waiting' } // the session is not ready
   | { readonly phase: 'loading'; readonly received: number; readonly total: number | null }
-  /** Kept current, by a streaming list unless `fallback` is set. `partial` says why objects may be missing. */
+  /** Uses a streaming list unless `fallback` is set. `partial` explains any missing objects. */
   | { readonly phase: 'live'; readonly fallback?: WatchFallback; readonly partial?: AppErrorBody }
-  /** Rows are kept and may be old; `since` tells how old, in milliseconds since the epoch. */
+  /** Cached rows were last current at `since`, in milliseconds since the epoch. */
   | {
       readonly phase: 'stale'
       readonly since: number
@@ -62,10 +59,10 @@ export type SourcePhase =
       readonly since: number
       readonly received: number
       readonly total: number | null
-      /** Why everything is read again, e.g. a version that expired or a line that cannot be read. */
+      /** The cause of the relist, such as an expired resourceVersion or a malformed event. */
       readonly reason?: AppErrorBody
     }
-  /** In what follows `since` is there when rows are kept: they were right until then. */
+  /** In the error phases, `since` is set if cached rows remain, and is when they were last current. */
   | {
       readonly phase: 'denied'
       readonly error: AppErrorBody
@@ -81,37 +78,35 @@ export interface SourceStatus {
   /** Empty for all namespaces or a cluster-scoped kind. */
   readonly namespace: string
   readonly status: SourcePhase
-  /** What is read, where this server serves the kind in another version than the one asked for. */
+  /** Set if the server serves the kind at a different version than requested. */
   readonly resource?: Resource
 }
 
 /**
- * The window of a view. `keys` are the rows from `start` on, in order; `rows` holds those that
- * the receiver does not have yet or that changed since the last frame.
+ * The visible window of a table. `keys` lists its rows in order from `start`; `rows` contains only those that
+ * are new to the receiver or have changed.
  */
 export interface TableFrame {
   readonly columns: readonly Column[]
   readonly start: number
   readonly keys: readonly string[]
   readonly rows: readonly Row[]
-  /** Rows that pass the filter. */
+  /** The number of rows that match the filter. */
   readonly matching: number
-  /** Rows there are. */
   readonly total: number
   readonly sources: readonly SourceStatus[]
-  /** Changes a second over the last few seconds. */
+  /** Averaged over the last few seconds. */
   readonly changesPerSecond: number
 }
 
-/** Objects that are copied as YAML at once at most: each is a request of its own. */
+/** The limit for Copy as YAML, which sends one request per object. */
 export const mostYamlObjects = 200
 
-/** How far copying as YAML has come. */
 export interface YamlCopy {
-  /** Objects answered so far, failures included. */
+  /** The number of completed requests, including failures. */
   readonly done: number
   readonly total: number
-  /** The documents; null until all objects are answered. */
+  /** The YAML documents; null until all requests complete. */
   readonly text: string | null
   readonly failures: readonly {
     readonly context: ContextId
@@ -123,9 +118,9 @@ export interface YamlCopy {
 /** Labels of a kind with their values, most frequent first. */
 export interface LabelTerms {
   readonly labels: readonly { readonly key: string; readonly values: readonly string[] }[]
-  /** Objects that were looked at. */
+  /** The number of objects sampled. */
   readonly sampled: number
-  /** True when those were all. */
+  /** Whether the sample covers all objects. */
   readonly isComplete: boolean
 }
 
@@ -138,7 +133,7 @@ const windowOf = z.strictObject({ start: z.int().min(0), count: z.int().min(0).m
 const source = z.strictObject({
   context: contextId,
   resource,
-  /** Empty: all namespaces. */
+  /** Empty for all namespaces. */
   namespaces: z.array(z.string().min(1).max(253)).max(1000),
 })
 
@@ -158,7 +153,7 @@ export const tables = {
       sources: z.array(source).min(1).max(100),
       labelSelector: z.string().max(10_000),
       fieldSelector: z.string().max(10_000),
-      /** Words that must all occur in a row's text; `a|b` either; `column=value`, `column!=value`. */
+      /** Search terms that must all match. Supports `a|b`, `column=value` and `column!=value`. */
       filter: z.string().max(1000),
       sort,
       window: windowOf,
@@ -169,7 +164,7 @@ export const tables = {
       window: windowOf.optional(),
     }),
   ),
-  /** Text of all matching rows of an equal view, for the clipboard. */
+  /** Returns the matching rows as clipboard text. */
   'tables.copy': method<string>()(
     z.strictObject({
       sources: z.array(source).min(1).max(100),
@@ -178,13 +173,13 @@ export const tables = {
       filter: z.string().max(1000),
       sort,
       format: z.enum(['names', 'csv']),
-      /** Row keys; empty: every matching row. */
+      /** Row keys; empty for all matching rows. */
       keys: z.array(z.string()).max(100_000),
     }),
   ),
   /**
-   * Whole objects as one YAML text, fetched now and in the order given. One that cannot be had is
-   * named with its reason and does not keep the others. Values of Secrets are masked.
+   * Fetches objects as multi-document YAML, in order, with Secret values masked. A failed object is reported
+   * without blocking the others.
    */
   'tables.yaml': stateStream<YamlCopy>()(
     z.strictObject({
@@ -195,7 +190,7 @@ export const tables = {
     }),
     nothing,
   ),
-  /** Labels that occur among objects of a kind, for completion; a sample where there are many. */
+  /** Returns a kind's labels for autocompletion. Large collections are sampled. */
   'tables.labels': method<LabelTerms>()(z.strictObject({ context: contextId, resource })),
   /** Runs access reviews for menu entries. A result is null if the review failed. */
   'tables.access': method<readonly (boolean | null)[]>()(

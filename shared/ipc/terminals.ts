@@ -5,7 +5,7 @@ import { contextId, nothing, z } from './schemas.ts'
 
 export type TerminalPhase = 'connecting' | 'open' | 'ended' | 'lost' | 'failed'
 
-/** A process of a container that Gatehouse holds the ends of. Lives in main, whatever the page does. */
+/** A session with a container process. Owned by the main process, so it survives renderer reloads. */
 export interface Terminal {
   readonly id: string
   readonly context: ContextId
@@ -15,33 +15,33 @@ export interface Terminal {
   readonly container: string
   /** The node of a `node` terminal; empty for others. */
   readonly node: string
-  /** What runs, e.g. `/bin/bash`; empty for the container's own process. */
+  /** For example `/bin/bash`. Empty when attached to the container's main process. */
   readonly command: readonly string[]
   readonly isTty: boolean
-  /** `lost`: the connection ended without an exit code, so nothing is known of the process. */
+  /** `lost`: the connection closed without an exit code, so the process state is unknown. */
   readonly phase: TerminalPhase
-  /** What is waited for while `connecting`, in a sentence: an image, a container. */
+  /** A status message while `connecting`, such as waiting for an image pull. */
   readonly progress?: string
-  /** Exit code of a process that is over; absent while it runs or where nobody told. */
+  /** Absent while the process runs or if no exit code was reported. */
   readonly exitCode?: number
   readonly reason?: AppErrorBody
   /** Milliseconds since the epoch. */
   readonly startedAt: number
   readonly endedAt?: number
   readonly canReopen: boolean
-  /** What was created for it and is still there, e.g. `Pod debug/node-debugger-x`; removed on request. */
+  /** An object created for this terminal that still exists, e.g. `Pod debug/node-debugger-x`. */
   readonly leftBehind?: string
 }
 
-/** A pod that debugging a node made, without a terminal any more, and that nobody removed. */
+/** A node debug pod that has outlived its terminal. */
 export interface LeftPod {
-  /** Names it where it is to be removed. */
+  /** The ID to pass when removing the pod. */
   readonly id: string
   readonly context: ContextId
   readonly node: string
   readonly namespace: string
   readonly pod: string
-  /** False where the answer to its creation was lost. */
+  /** False if the create response was lost, so the pod may not exist. */
   readonly isCertain: boolean
 }
 
@@ -50,14 +50,13 @@ export interface TerminalList {
   readonly left: readonly LeftPod[]
 }
 
-/** Output from an offset on. Main holds the last 1 MB of each terminal; what is older is skipped. */
+/** A chunk of output. The main process buffers the last 1 MB per terminal. */
 export interface TerminalOutput {
-  /** Offset of `bytes[0]` in all that was ever put out. */
+  /** The offset of `bytes[0]` in the total output. */
   readonly from: number
   readonly bytes: Uint8Array
-  /** Bytes before `from` that this stream should have had and are gone. */
+  /** The number of bytes before `from` that were evicted before they could be sent. */
   readonly skipped: number
-  /** Nothing more will come. */
   readonly isOver: boolean
 }
 
@@ -70,22 +69,22 @@ const terminalTarget = z.discriminatedUnion('kind', [
     kind: z.literal('shell'),
     namespace: name,
     pod: name,
-    /** Empty: the one that the pod's default-container annotation names, or its first. */
+    /** If empty, uses the pod's default-container annotation or its first container. */
     container: name,
-    /** Empty: the best shell that is found, bash before ash before sh. */
+    /** If empty, tries bash, ash and sh in that order. */
     command: z.array(z.string().max(100_000)).max(100),
   }),
   z.strictObject({ kind: z.literal('attach'), namespace: name, pod: name, container: name }),
 ])
 export type TerminalTarget = z.infer<typeof terminalTarget>
 
-/** Ways to look into what has no shell. They write to the cluster, so they are planned and confirmed. */
+/** Debug containers and node debug pods write to the cluster, so they require a confirmed plan. */
 const debugTarget = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('container'),
     namespace: name,
     pod: name,
-    /** Container whose processes are seen; empty: none. */
+    /** The container whose process namespace to share; empty for none. */
     target: name,
     image: z.string().min(1).max(1000),
     profile: z.enum(['general', 'baseline', 'restricted', 'netadmin', 'sysadmin']),
@@ -102,30 +101,30 @@ const debugTarget = z.discriminatedUnion('kind', [
 ])
 export type DebugTarget = z.infer<typeof debugTarget>
 
-/** What a debug terminal would create, checked by a dry run of the server. */
+/** The write needed for a debug terminal, validated by a server-side dry run. */
 export interface DebugPlan {
   readonly id: string
-  /** In a sentence: what is written where, and what of it stays afterwards. */
+  /** Describes the write and anything it leaves in the cluster. */
   readonly summary: string
   readonly method: 'POST' | 'PATCH'
   readonly path: string
   /** The object or patch. */
   readonly object: unknown
-  /** What the server would make of it; null when the dry run failed. */
+  /** The dry-run result; null if the dry run failed. */
   readonly result: unknown
   readonly warnings: readonly string[]
-  /** Why the server would refuse it. */
+  /** Set if the API server would reject the request. */
   readonly problem?: AppErrorBody
 }
 
 export const terminals = {
   'terminals.list': stateStream<TerminalList>()(nothing, nothing),
-  /** Answers at once; the terminal says in the list how it gets on. Refused in protected contexts. */
+  /** Returns immediately; `terminals.list` reports progress. Rejected in read-only contexts. */
   'terminals.open': method<{ readonly id: string }>()(
     z.strictObject({ context: contextId, target: terminalTarget, isTty: z.boolean(), ...size }),
   ),
   'terminals.planDebug': method<DebugPlan>()(z.strictObject({ context: contextId, target: debugTarget })),
-  /** Writes what was planned, which the user has confirmed, and opens a terminal in it. */
+  /** Executes a confirmed debug plan and opens a terminal. */
   'terminals.openDebug': method<{ readonly id: string }>()(z.strictObject({ plan: id, ...size })),
   /** Deletes the pod that a node terminal left behind. */
   'terminals.removeLeft': method<null>()(z.strictObject({ id })),
@@ -133,13 +132,13 @@ export const terminals = {
     z.strictObject({ id, from: z.number().int().min(0) }),
     nothing,
   ),
-  /** Resolves when the bytes were handed to the connection: who pastes megabytes waits for it. */
+  /** Resolves once the bytes are written to the connection, giving large pastes backpressure. */
   'terminals.input': method<null>()(z.strictObject({ id, bytes: z.instanceof(Uint8Array) })),
   /** Closes standard input and leaves the output open (half-close of protocol v5). */
   'terminals.endInput': method<null>()(z.strictObject({ id })),
   'terminals.resize': method<null>()(z.strictObject({ id, ...size })),
-  /** Connects anew in place of one that is over, under the same id. */
+  /** Reconnects an ended terminal under the same ID. */
   'terminals.reopen': method<null>()(z.strictObject({ id, ...size })),
-  /** Ends the process's connection and forgets the terminal. */
+  /** Disconnects and removes the terminal. */
   'terminals.close': method<null>()(z.strictObject({ id })),
 }

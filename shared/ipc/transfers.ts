@@ -8,24 +8,22 @@ export interface ContainerFile {
   readonly type: 'file' | 'folder' | 'link' | 'other'
   /** Bytes. */
   readonly size: number
-  /** As `ls` writes it, e.g. `-rw-r--r--`; empty where the container has no program to tell, and of the size neither. */
+  /** In `ls` format, e.g. `-rw-r--r--`. Empty if the container has no tool to read mode and size. */
   readonly mode: string
-  /** Milliseconds since the epoch; null where it could not be read. */
+  /** Milliseconds since the epoch; null if unavailable. */
   readonly modified: number | null
-  /** Where a link leads; empty for others. */
+  /** The symlink target; empty for other types. */
   readonly target: string
-  /** A link that leads to a folder, which can be opened like one. */
   readonly leadsToFolder?: boolean
 }
 
 export interface ContainerFolder {
   readonly path: string
   readonly files: readonly ContainerFile[]
-  /** More than are listed. */
   readonly isCut: boolean
 }
 
-/** A copy of files between this machine and a container. */
+/** A file transfer between the local machine and a container. */
 export interface Transfer {
   readonly id: string
   readonly context: ContextId
@@ -38,14 +36,14 @@ export interface Transfer {
   readonly destination: string
   readonly phase: 'running' | 'done' | 'failed' | 'cancelled'
   readonly reason?: AppErrorBody
-  /** Bytes of content copied, and of all where that is known. */
+  /** Content bytes copied so far. `totalBytes` is null if unknown. */
   readonly bytes: number
   readonly totalBytes: number | null
-  /** Bytes in the last seconds, by the second; 0 when it is over. */
+  /** Averaged over the last few seconds; 0 once the transfer ends. */
   readonly bytesPerSecond: number
   /** Files, folders and links copied. */
   readonly files: number
-  /** Entries that were not copied, with why: paths that lead out, devices, links that lead out. The first 200. */
+  /** The first 200 skipped entries: devices, and paths or links that escape the destination. */
   readonly refused: readonly { readonly path: string; readonly why: string }[]
   readonly refusedCount: number
   readonly startedAt: number
@@ -62,9 +60,9 @@ const path = z.string().min(1).max(4096)
 
 export const transfers = {
   'transfers.list': stateStream<{ readonly transfers: readonly Transfer[] }>()(nothing, nothing),
-  /** A folder in a container. Refused in protected contexts, since it runs a command there. */
+  /** Lists a folder in a container. Rejected in read-only contexts because it runs a command. */
   'transfers.folder': method<ContainerFolder>()(z.strictObject({ ...place, path })),
-  /** Copies and answers at once; the list tells how it gets on. Nothing that is there is overwritten unasked. */
+  /** Starts a transfer and returns immediately; `transfers.list` reports progress. */
   'transfers.start': method<{ readonly id: string }>()(
     z.strictObject({
       ...place,

@@ -4,35 +4,31 @@ import { method, stateStream } from './define.ts'
 import type { OverviewSource } from './overview.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
-/** How the figures of `metrics.k8s.io` are doing. */
+/** The availability of `metrics.k8s.io`. */
 export interface MetricsState {
-  /**
-   * `absent`: the server offers no such API. `failing`: it was there before; the last figures stay
-   * and are as old as `at` says.
-   */
+  /** `absent`: the API is not served. `failing`: it worked before, and the last sample is retained. */
   readonly state: 'loading' | 'live' | 'absent' | 'denied' | 'failing'
-  /** With `denied` and `failing`; with `live` where only some namespaces may be read. */
+  /** Set when `denied` or `failing`, and when `live` if only some namespaces are readable. */
   readonly error: AppErrorBody | null
-  /** Milliseconds since the epoch of the last figures; 0 before any. */
+  /** The time of the last sample in milliseconds since the epoch, or 0. */
   readonly at: number
-  /** Namespaces that the figures of pods stand for; empty: all that were asked for. */
+  /** The namespaces that pod metrics cover; empty if they cover all requested namespaces. */
   readonly namespaces: readonly string[]
 }
 
-/** Of one resource. CPU is in thousandths of a core, memory in bytes; null: not measured, or not set. */
+/** CPU is in millicores and memory in bytes. Null means unmeasured or unset. */
 export interface Figure {
   readonly used: number | null
   readonly requests: number | null
   readonly limits: number | null
 }
 
-/** CPU and memory of one thing. */
 export interface Figures {
   readonly cpu: Figure
   readonly memory: Figure
 }
 
-/** A row of a list: its figures, and how its use went, the latest last; null: not measured then. */
+/** Usage for a table row. `history` is oldest first, with null for missing samples. */
 export interface RowUsage {
   readonly cpu: Figure & { readonly history: readonly (number | null)[] }
   readonly memory: Figure & { readonly history: readonly (number | null)[] }
@@ -40,13 +36,13 @@ export interface RowUsage {
 
 export interface RowsUsage {
   readonly metrics: MetricsState
-  /** True: what was sent before does not hold any more. */
+  /** If true, the receiver must discard all previously sent rows. */
   readonly isFresh: boolean
-  /** By `namespace/name`: those asked for that were not sent since the last fresh value. */
+  /** Requested rows not yet sent since the last reset, keyed by `namespace/name`. */
   readonly rows: Readonly<Record<string, RowUsage>>
 }
 
-/** A pod with what it asks for as the scheduler counts it. */
+/** Requests are computed the same way as in the scheduler. */
 export interface PodUsage extends Figures {
   readonly namespace: string
   readonly name: string
@@ -54,29 +50,29 @@ export interface PodUsage extends Figures {
   readonly phase: string
   /** Milliseconds since the epoch. */
   readonly created: number
-  /** Containers that lack a request or a limit, as `cpu request`, `memory limit`, …, each word once. */
+  /** Distinct settings missing from any container, such as `cpu request` or `memory limit`. */
   readonly missing: readonly string[]
 }
 
-/** A node: `limits` are those of its pods, and may be more than it has. */
+/** `limits` is the sum over the node's pods and can exceed its capacity. */
 export interface NodeUsage extends Figures {
   readonly name: string
   /** As the server prints it: `Ready`, `NotReady,SchedulingDisabled`. */
   readonly status: string
   readonly allocatable: Allocatable
   readonly capacity: Allocatable
-  /** Pods that have not ended. */
+  /** The number of non-terminated pods. */
   readonly pods: number
 }
 
-/** CPU in thousandths of a core, memory in bytes, and how many pods fit. */
+/** CPU is in millicores and memory in bytes. */
 export interface Allocatable {
   readonly cpu: number | null
   readonly memory: number | null
   readonly pods: number | null
 }
 
-/** One line of a ResourceQuota about CPU or memory. */
+/** A CPU or memory entry of a ResourceQuota. */
 export interface QuotaLine {
   readonly quota: string
   /** e.g. `requests.cpu`, `limits.memory`. */
@@ -88,80 +84,80 @@ export interface QuotaLine {
 export interface NamespaceUsage extends Figures {
   readonly name: string
   readonly pods: number
-  /** Pods of which a container lacks a request for CPU or memory, or a limit for memory. */
+  /** The number of pods with a container missing a CPU request, memory request or memory limit. */
   readonly incomplete: number
   readonly quotas: readonly QuotaLine[]
 }
 
-/** What the nodes and namespaces of a context ask for, may use and use. */
+/** Requests, limits and usage by node and namespace. */
 export interface ClusterUsage {
   readonly metrics: MetricsState
   readonly sources: readonly OverviewSource[]
   readonly nodes: readonly NodeUsage[]
   readonly namespaces: readonly NamespaceUsage[]
-  /** Pods that lack a request or a limit, those that use the most memory first. */
+  /** Pods missing a request or limit, highest memory usage first. */
   readonly incomplete: readonly PodUsage[]
-  /** How many of each were left out. */
+  /** The number of entries truncated from each list. */
   readonly omitted: { readonly nodes: number; readonly namespaces: number; readonly incomplete: number }
 }
 
-/** How the use of something went: values at `times`, null where it was not measured. */
+/** A time series aligned with `times`. Null marks a missing sample. */
 export interface Line {
   readonly name: string
   readonly cpu: readonly (number | null)[]
   readonly memory: readonly (number | null)[]
 }
 
-/** A container of a pod, or the containers of one name of a workload's pods together. */
+/** For a workload, this sums same-named containers across its pods. */
 export interface PartUsage extends Figures {
   readonly name: string
   readonly type: 'container' | 'sidecar' | 'init'
 }
 
-/** One object: a pod, a workload with its pods, a node or a namespace with theirs. */
+/** Usage of a pod, workload, node or namespace. */
 export interface ObjectUsage {
   readonly metrics: MetricsState
   readonly pods: OverviewSource
   readonly total: Figures
-  /** Of a node alone. */
+  /** Set only for a node. */
   readonly node: NodeUsage | null
   readonly parts: readonly PartUsage[]
   readonly podList: readonly PodUsage[]
   readonly podsInAll: number
   /** Milliseconds since the epoch, ascending. */
   readonly times: readonly number[]
-  /** One for each container of a pod or a workload; one in all for a node or a namespace. */
+  /** One series per container for a pod or workload; a single total for a node or namespace. */
   readonly lines: readonly Line[]
 }
 
-/** A Service that answers as Prometheus does. */
+/** A Service with a Prometheus-compatible API. */
 export interface PrometheusService {
   /** `namespace/scheme:name:port`. */
   readonly id: string
   readonly namespace: string
   readonly name: string
-  /** What it was taken for: `Prometheus`, `VictoriaMetrics`, … */
+  /** The detected product, such as `Prometheus` or `VictoriaMetrics`. */
   readonly product: string
 }
 
 export type PrometheusState =
   | { readonly state: 'searching' }
-  /** `isProtected`: the context is, so nothing behind the server is asked. */
+  /** Services are not queried in a read-only context. */
   | {
       readonly state: 'found'
       readonly services: readonly PrometheusService[]
-      /** Id of the service that the user agreed to ask; null: none yet. */
+      /** The ID of the service that the user approved for queries, or null. */
       readonly agreed: string | null
       readonly isProtected: boolean
     }
   | { readonly state: 'none' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
 
-/** What Prometheus kept of an object. */
+/** An object's usage history from Prometheus. */
 export interface History {
   readonly times: readonly number[]
   readonly lines: readonly Line[]
-  /** Lines that were left out because there are too many. */
+  /** The number of series dropped because of the limit. */
   readonly omitted: number
 }
 
@@ -169,12 +165,12 @@ const rows = z.array(z.string().min(1).max(520)).max(400)
 const range = z.enum(historyRanges)
 
 export const usage = {
-  /** Figures beside the rows of a list. Only the rows named are answered. */
+  /** Streams usage for the given table rows. */
   'usage.rows': stateStream<RowsUsage>()(
     z.strictObject({
       context: contextId,
       kind: z.enum(['pods', 'nodes']),
-      /** Of pods; empty: all. */
+      /** Applies to pods only. Empty for all namespaces. */
       namespaces: z.array(z.string().min(1).max(253)).max(1000),
       rows,
     }),
@@ -185,16 +181,16 @@ export const usage = {
     z.strictObject({
       context: contextId,
       ref: objectRef,
-      /** Of a workload: selects its pods. */
+      /** Selects a workload's pods. */
       labelSelector: z.string().max(10_000),
     }),
     nothing,
   ),
   'usage.prometheus': stateStream<PrometheusState>()(z.strictObject({ context: contextId }), nothing),
-  /** Agrees that this service is asked through the API server; null takes it back. Kept in the settings. */
+  /** Saves consent to query this service through the API server. Null revokes it. */
   'usage.agree': method<null>()(
     z.strictObject({ context: contextId, service: z.string().min(1).max(700).nullable() }),
   ),
-  /** @throws AppError `invalid` without an agreement or in a protected context, and what the way there throws */
+  /** @throws AppError `invalid` without consent or in a read-only context. Request errors propagate. */
   'usage.history': method<History>()(z.strictObject({ context: contextId, ref: objectRef, range })),
 }

@@ -4,9 +4,9 @@ import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
 export interface Violation extends OwnerRow {
-  /** The number of folded results. `members` has only the first of them. */
+  /** The number of results grouped into this row. `members` may be truncated. */
   readonly count?: number
-  /** Set if the row stands for this many objects that a rule was not evaluated for. `object` is then blank. */
+  /** Set on a summary row: the number of objects a rule was not evaluated for. `object` is blank. */
   readonly objects?: number
 }
 
@@ -42,10 +42,10 @@ export interface ViolationSources {
 }
 
 export interface ViolationsView extends ViolationSources {
-  /** Names the stream in `violations.export`. */
+  /** The stream ID for `violations.export`. */
   readonly id: string
   readonly start: number
-  /** The window. One of the two lists is empty. */
+  /** The visible window. Either `rows` or `groups` is empty. */
   readonly rows: readonly Violation[]
   readonly groups: readonly ViolationGroup[]
   /** Rows or groups that pass the filter. */
@@ -57,7 +57,7 @@ export interface ViolationsView extends ViolationSources {
   readonly byChange: Readonly<Partial<Record<AuditChange, number>>>
 }
 
-/** The results of one binding or constraint, or of a policy if they name none. */
+/** Counts for one binding or constraint, or for a policy if the results have no binding. */
 export interface ViolationCount {
   readonly kind: string
   readonly policy: string

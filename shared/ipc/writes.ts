@@ -4,15 +4,8 @@ import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/i
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
-/**
- * One write path: text or an operation becomes a *plan*, whose every step the server was asked about by a
- * dry run; the plan is shown; what is confirmed becomes a *run* with a result for each step, and each
- * write that was sent an entry of the *journal*, which knows its inverse.
- */
-
-/** How the objects of a text are sent. */
 const writeMethod = z.discriminatedUnion('type', [
-  /** Server-side apply. `force`: fields of these managers are taken (by path, see `FieldConflict`). */
+  /** Server-side apply. `force` takes ownership of conflicting fields. */
   z.strictObject({
     type: z.literal('apply'),
     manager: z.string().min(1).max(128),
@@ -21,38 +14,38 @@ const writeMethod = z.discriminatedUnion('type', [
     force: z.boolean(),
   }),
   z.strictObject({ type: z.literal('create') }),
-  /** PUT with a resourceVersion: the one that the text names, else the one into which an edit was merged. */
+  /** A PUT with the resourceVersion from the manifest, or else the one the edit was merged onto. */
   z.strictObject({ type: z.literal('replace') }),
-  /** The text is the patch, of the object of the draft. */
+  /** The text is a patch for the draft's object. */
   z.strictObject({ type: z.literal('patch'), form: z.enum(['json', 'merge', 'strategic']) }),
 ])
 export type WriteMethod = z.infer<typeof writeMethod>
 
-/** How a draft is to be sent. Kept with it: the text of a patch means something else as an object. */
+/** Write options, saved with the draft because they determine if its text is a patch or an object. */
 const draftChoices = z.strictObject({
   name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']),
   fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
-  /** Only for namespaced objects without a namespace; empty: the context's. */
+  /** The default for namespaced objects that specify none. If empty, uses the context's namespace. */
   namespace: z.string().max(253),
 })
 export type DraftChoices = Readonly<z.infer<typeof draftChoices>>
 
-/** A place where a server-side apply met another manager. */
+/** A server-side apply conflict with another field manager. */
 export interface FieldConflict {
   readonly path: FieldPath
-  /** As YAML paths are written: `spec.template.spec.containers[name=web].image`. */
+  /** The formatted path, e.g. `spec.template.spec.containers[name=web].image`. */
   readonly field: string
   readonly managers: readonly string[]
-  /** As YAML, cut to what can be shown; masked in Secrets. Absent where the place has none. */
+  /** Truncated YAML, with Secret values masked. Absent if that side has no value. */
   readonly mine?: string
   readonly theirs?: string
 }
 
-/** Who made one difference between what is live and what would be. */
+/** The origin of a difference between the live object and the dry-run result. */
 export interface ChangeCause {
-  /** `mine`: asked for; `defaulting`: set by the server; `admission`: a policy or webhook; `other`: another writer. */
+  /** `mine` is the user's edit, `admission` a policy or webhook, and `other` another field manager. */
   readonly by: 'mine' | 'defaulting' | 'admission' | 'other' | 'unknown'
-  /** Name of the policy, webhook or manager as far as it is known, else a sentence. */
+  /** The policy, webhook or manager name if known; otherwise an explanation. */
   readonly text: string
 }
 
@@ -72,33 +65,36 @@ export interface PodPreview {
   readonly cause: string
 }
 
-/** One request of a plan, and what the server says that it would do. */
+/**
+ * One request in a plan, with its dry-run result. A confirmed `Plan` is executed as a `Run`, and each write
+ * is recorded in the history for undo.
+ */
 export interface PlanStep {
   readonly index: number
   readonly context: ContextId
-  /** Null for a request that is of no single object. */
+  /** Null if the request does not target a single object. */
   readonly ref: ObjectRef | null
   readonly kind: string
-  /** In words: `apply Deployment shop/web`, `evict Pod shop/web-1`. */
+  /** For example `apply Deployment shop/web` or `evict Pod shop/web-1`. */
   readonly title: string
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'GET'
-  /** With its query, as it will be sent. */
+  /** Includes the query string. */
   readonly path: string
-  /** What will be sent, as YAML or text; masked in Secrets; empty for none. */
+  /** The request body as YAML or text, with Secret values masked. Empty if there is none. */
   readonly body: string
-  /** Masked in Secrets; null where there is none before, none after, or none could be had. */
+  /** The object before and after, with Secret values masked. Null if nonexistent or unavailable. */
   readonly live: KubeObject | null
   readonly result: KubeObject | null
   readonly changes: readonly AttributedChange[]
   readonly conflicts: readonly FieldConflict[]
-  /** Fields that may not be changed and would be, found before sending. */
+  /** Changes to immutable fields, detected before sending. */
   readonly immutable: readonly { readonly field: string; readonly before: string; readonly after: string }[]
   readonly warnings: readonly string[]
-  /** Why the server (or Gatehouse, before it) refuses it; the step cannot be sent, or will fail. */
+  /** Set if the API server or local validation rejects the step. */
   readonly problem?: AppErrorBody
-  /** Place of the problem in the text of the draft; lines and columns from 1. Absent for API errors without a field. */
+  /** The problem's 1-based position in the draft. Absent for API errors without a field. */
   readonly at?: { readonly line: number; readonly column: number }
-  /** False where the server knows no dry run of it, so that nothing was asked. */
+  /** False if the request does not support dry runs. */
   readonly isPreviewed: boolean
   /** A webhook rejected the dry run. The step can still be sent after a typed confirmation. */
   readonly isDryRunRejected?: boolean
@@ -108,18 +104,16 @@ export interface PlanStep {
   readonly isStatusIgnored?: boolean
   /** Set for a manifest of a workload. */
   readonly pods?: PodPreview
-  /** True when nothing would change. */
   readonly isUnchanged: boolean
-  /** Index of steps that go first: a namespace, a CustomResourceDefinition. */
+  /** Indices of prerequisite steps, such as creating a namespace or CRD. */
   readonly after: readonly number[]
 }
 
-/** Something a plan brings about beside its own requests. */
+/** A side effect of a plan. */
 export interface Consequence {
   readonly severity: 'info' | 'warning' | 'danger'
-  /** A sentence. */
   readonly text: string
-  /** Objects it concerns, first of them; `total` counts all. */
+  /** The first few affected objects, out of `total`. */
   readonly refs: readonly { readonly kind: string; readonly ref: ObjectRef }[]
   readonly total: number
 }
@@ -131,9 +125,9 @@ export interface Plan {
   readonly context: ContextId
   readonly steps: readonly PlanStep[]
   readonly consequences: readonly Consequence[]
-  /** Text that has to be typed to confirm, with the reason; null: a button is enough. */
+  /** The text that the user must type to confirm; null if a click is enough. */
   readonly typed: { readonly text: string; readonly why: string } | null
-  /** The context is protected: nothing of it can be sent. */
+  /** Whether the context is read-only, which blocks every step. */
   readonly isProtected: boolean
   /** At least one step can be sent. */
   readonly canSend: boolean
@@ -145,9 +139,9 @@ export type StepPhase =
   | 'done'
   | 'unchanged'
   | 'failed'
-  /** Held up by something that may pass: a budget, a CRD that is not served yet; `note` says what. */
+  /** Temporarily blocked, e.g. by a PodDisruptionBudget or a CRD that is not served yet. */
   | 'held'
-  /** Sent without an answer, and not to be found out. */
+  /** Sent, but no response arrived and the outcome cannot be determined. */
   | 'unknown'
   | 'skipped'
 
@@ -156,13 +150,13 @@ export interface RunStep {
   readonly title: string
   readonly ref: ObjectRef | null
   readonly phase: StepPhase
-  /** What it waits for or what came of it, in a sentence. */
+  /** A progress or result message. */
   readonly note?: string
   readonly error?: AppErrorBody
   readonly warnings: readonly string[]
-  /** Something was answered that is kept in memory for `writes.answer`: a token, an object. */
+  /** Whether a response, such as a token or object, is available in memory. */
   readonly hasAnswer: boolean
-  /** Its entry in the journal, where it can be undone. */
+  /** The history entry ID, if the step can be undone. */
   readonly entry?: string
 }
 
@@ -175,52 +169,50 @@ export interface Run {
   readonly endedAt?: number
   readonly steps: readonly RunStep[]
   readonly counts: Readonly<Record<StepPhase, number>>
-  /** The steps that are left can be sent: after a cancel or a failure. */
+  /** Whether the remaining steps can be sent after a cancellation or failure. */
   readonly canResume: boolean
 }
 
-/** A run without its steps. */
 export type RunSummary = Omit<Run, 'steps'>
 
-/** Text that a person wrote and that is not written to the cluster yet. Kept on disk. */
+/** An edit that has not been applied to the cluster. Persisted on disk. */
 export interface DraftSummary {
   readonly id: string
   readonly context: ContextId
-  /** The object that is edited; null for a text of any number of documents. */
+  /** The object being edited; null for a free-form manifest. */
   readonly ref: ObjectRef | null
   readonly kind: string
   readonly title: string
   readonly changedAt: number
-  /** `sent`: the program ended between sending and the answer; `outcome` says what is known. */
+  /** `sent`: the app exited before the response arrived. See `outcome`. */
   readonly state: 'open' | 'sent'
   readonly outcome?: string
-  /** False: holds values of a Secret, so it is in memory only and ends with the program. */
+  /** False if the draft contains Secret values, which are kept only in memory. */
   readonly isOnDisk: boolean
 }
 
 export interface Draft extends DraftSummary {
   readonly text: string
-  /** Counts the saves; `writes.saveDraft` answers with it. */
+  /** Incremented on each save and returned by `writes.saveDraft`. */
   readonly version: number
-  /** The text as it was opened, for the diff of what was typed; null where that is `text`, which may be megabytes. */
+  /** The text when first opened, for diffing. Null if equal to `text`, which can be megabytes. */
   readonly opened: string | null
-  /** Null until one was made. */
+  /** Null until the user chooses write options. */
   readonly choices: DraftChoices | null
-  /** Its name as a file. */
+  /** The draft's file name. */
   readonly file: string
-  /** Its run is under way. */
   readonly isSending: boolean
-  /** The resourceVersion of what is live; empty before it was read, or where there is none. */
+  /** The live resourceVersion; empty if not loaded or the object does not exist. */
   readonly liveVersion: string
   readonly liveState: 'loading' | 'same' | 'changed' | 'gone' | 'new' | 'failed'
   readonly liveError?: AppErrorBody
 }
 
-/** Live changes merged into a text. */
+/** The result of merging live changes into a draft. */
 export interface Rebase {
-  /** Replacements in the text that was handed in, from its end to its start; UTF-16 offsets. */
+  /** Edits to the input text, last first, with UTF-16 offsets. */
   readonly edits: readonly { readonly from: number; readonly to: number; readonly insert: string }[]
-  /** Fields that both changed: mine stays in the text until decided. */
+  /** Fields that both sides changed. The draft keeps its value until the conflict is resolved. */
   readonly conflicts: readonly FieldConflict[]
   /** Changes that were merged in. `text` is for display: `kubectl changed spec.replicas`. */
   readonly taken: readonly { readonly field: string; readonly text: string }[]
@@ -240,10 +232,9 @@ export interface JournalEntry {
   readonly path: string
   readonly outcome: 'done' | 'failed' | 'unknown'
   readonly message: string
-  /** Changed fields, the first 200; never a value of a Secret. */
+  /** The first 200 changed fields. Never includes Secret values. */
   readonly fields: readonly string[]
   readonly canUndo: boolean
-  /** Why not, where it cannot be undone. */
   readonly noUndo?: string
 }
 
@@ -261,7 +252,7 @@ const fieldsOfObjects = z.array(z.strictObject({ ref: objectRef, path })).max(10
 
 export const writes = {
   'writes.drafts': stateStream<readonly DraftSummary[]>()(nothing, nothing),
-  /** Opens an object or a text for editing; gives the draft that there is already of that object. */
+  /** Opens an object or text for editing, reusing the object's existing draft. */
   'writes.openDraft': method<{ readonly id: string }>()(
     z.strictObject({
       context: contextId,
@@ -271,27 +262,33 @@ export const writes = {
       choices: draftChoices.optional(),
     }),
   ),
-  /** Opens manifests of files and folders as one text for editing. @throws AppError where they cannot be read, or are none */
+  /**
+   * Opens manifest files and folders as one draft.
+   * @throws AppError if they are unreadable or contain no manifests
+   */
   'writes.openFiles': method<{ readonly id: string }>()(
     z.strictObject({ context: contextId, paths: z.array(z.string().min(1).max(4096)).min(1).max(1000) }),
   ),
-  /** Ends with an error of kind `gone` once the draft was written or discarded. */
+  /** Ends with a `gone` error once the draft is applied or discarded. */
   'writes.draft': stateStream<Draft>()(z.strictObject({ id }), nothing),
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
   'writes.saveChoices': method<null>()(z.strictObject({ id, choices: draftChoices })),
-  /** Saves the text as a new file, in the encoding of the one that it was opened from. @throws AppError */
+  /**
+   * Saves the text as a new file in its original encoding.
+   * @throws AppError
+   */
   'writes.saveFile': method<{ readonly path: string }>()(
     z.strictObject({ id, text, folder: z.string().min(1).max(4096) }),
   ),
   'writes.discardDraft': method<null>()(z.strictObject({ id })),
-  /** Merges what changed in the cluster since the draft was opened (or rebased) into the text; `theirs`: conflicts that go their way. */
+  /** Merges live changes into the text. Conflicts listed in `theirs` resolve to the live value. */
   'writes.rebase': method<Rebase>()(z.strictObject({ id, text, theirs: paths.optional() })),
-  /** Takes the live state that `writes.rebase` told of as the new base, but for `undecided`, which stay conflicts. */
+  /** Accepts the result of `writes.rebase` as the new base. `undecided` paths remain conflicts. */
   'writes.rebased': method<{ readonly version: number }>()(
     z.strictObject({ id, text, resourceVersion: z.string().max(200), undecided: paths.optional() }),
   ),
-  /** Asks the server about every document of a text by dry run; writes nothing. */
+  /** Builds a plan by dry-running every document in the text. */
   'writes.plan': method<Plan>()(
     z.strictObject({
       context: contextId,
@@ -300,9 +297,9 @@ export const writes = {
       method: writeMethod,
       namespace: draftChoices.shape.namespace,
       fieldValidation: draftChoices.shape.fieldValidation,
-      /** Fields of conflicts to leave to their managers: taken out of what is applied. */
+      /** Conflicting fields to omit from the apply, leaving them to their current managers. */
       leave: fieldsOfObjects,
-      /** Fields that the manager stops managing: they stay as they are, and are left out of what is applied. */
+      /** Fields to give up ownership of. They keep their values and are omitted from the apply. */
       release: fieldsOfObjects.optional(),
       /** Write only the text's `status`, to the status subresource. The draft stays open. */
       subresource: z.literal('status').optional(),
@@ -312,20 +309,26 @@ export const writes = {
   'writes.planPatch': method<Plan>()(
     z.strictObject({ context: contextId, ref: objectRef, kind: z.string().max(200), patch: text }),
   ),
-  /** Sends what was planned. `typed` must equal the plan's text where it has one. @throws AppError when the plan is gone, used or refused */
+  /**
+   * Executes a plan. `confirmation` must match the plan's confirmation text, if any.
+   * @throws AppError if the plan has expired, was already sent or is rejected
+   */
   'writes.send': method<{ readonly run: string }>()(
     z.strictObject({ plan: id, typed: z.string().max(5000), only: z.array(z.int()).max(100_000).optional() }),
   ),
   'writes.runs': stateStream<readonly RunSummary[]>()(nothing, nothing),
   'writes.run': stateStream<Run>()(z.strictObject({ id }), nothing),
-  /** Sends nothing more; what is under way is waited for. */
+  /** Stops sending steps and waits for in-flight requests. */
   'writes.cancelRun': method<null>()(z.strictObject({ id })),
-  /** Goes on with what was not sent. */
+  /** Sends the remaining steps. */
   'writes.resumeRun': method<null>()(z.strictObject({ id })),
-  /** Plans anew, from what is live now, what failed or is left of a run. Sent, it takes those steps from that run. */
+  /** Re-plans a run's failed and unsent steps. Sending the new plan moves them out of the old run. */
   'writes.planRetry': method<Plan>()(z.strictObject({ run: id })),
   'writes.forgetRun': method<null>()(z.strictObject({ id })),
-  /** What a step answered, in clear: a token, an object. Given once; until then in memory. @throws AppError `gone` */
+  /**
+   * Returns a step's unmasked response, such as a token. It can be retrieved only once.
+   * @throws AppError `gone`
+   */
   'writes.answer': method<unknown>()(z.strictObject({ run: id, step: z.int() })),
   'writes.journal': method<{ readonly entries: readonly JournalEntry[]; readonly total: number }>()(
     z.strictObject({
@@ -335,8 +338,8 @@ export const writes = {
       count: z.int().min(1).max(500),
     }),
   ),
-  /** Counts up whenever the journal got an entry or was emptied. */
+  /** Increments whenever the history is appended to or cleared. */
   'writes.journalVersion': stateStream<number>()(nothing, nothing),
-  /** The inverse of writes to one context, the last one first, planned like any other. */
+  /** Plans the inverse of writes to one context, in reverse order. */
   'writes.undo': method<Plan>()(z.strictObject({ entries: z.array(id).min(1).max(100_000) })),
 }

@@ -1,6 +1,6 @@
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
-/** One object named by another, by kind, since that is how objects name each other. */
+/** A reference to an object by kind rather than by resource. */
 export interface NamedObject {
   /** Empty for the core group. */
   readonly group: string
@@ -25,16 +25,16 @@ export interface ServicePort {
 
 export interface Endpoint {
   readonly addresses: readonly string[]
-  /** Absent conditions count as ready, as the API defines. */
+  /** The API treats a missing `ready` condition as ready. */
   readonly isReady: boolean
   readonly isTerminating: boolean
-  /** The Pod behind it, where targetRef names one. */
+  /** The Pod from `targetRef`, if any. */
   readonly pod: NamedObject | null
 }
 
 const admissionGroup = 'admissionregistration.k8s.io'
 
-/** The policy a binding names; `null` when it names none. */
+/** Returns null if the binding has no `policyName`. */
 export function policyOfBinding(binding: KubeObject): NamedObject | null {
   const name = textAt(binding, 'spec', 'policyName')
   if (name === '') return null
@@ -42,7 +42,7 @@ export function policyOfBinding(binding: KubeObject): NamedObject | null {
   return { group: admissionGroup, kind, namespace: '', name }
 }
 
-/** The Services that the webhooks of a configuration are called through, in its order. */
+/** Returns the Service that each webhook calls, in configuration order. */
 export function callsOfConfiguration(configuration: KubeObject): readonly WebhookCall[] {
   const calls: WebhookCall[] = []
   for (const webhook of listAt(configuration, 'webhooks')) {
@@ -62,7 +62,7 @@ export function callsOfConfiguration(configuration: KubeObject): readonly Webhoo
   return calls
 }
 
-/** Whether a Service is the one named: namespace and name, exactly. */
+/** Compares only the namespace and name. */
 export function isNamed(object: KubeObject, named: NamedObject): boolean {
   return (
     textAt(object, 'metadata', 'name') === named.name &&
@@ -70,7 +70,7 @@ export function isNamed(object: KubeObject, named: NamedObject): boolean {
   )
 }
 
-/** The slices of a Service: labelled with its name, in its own namespace only. */
+/** Returns the EndpointSlices in the Service's namespace that are labeled with its name. */
 export function slicesOfService(service: NamedObject, slices: readonly KubeObject[]): readonly KubeObject[] {
   return slices.filter(
     slice =>

@@ -25,7 +25,7 @@ export function applicationGroupId({ source, namespace, name }: Application): st
   return `${source}|${namespace}|${name}`
 }
 
-/** The application by the object's own metadata. On the map, an owned object follows its owner instead. */
+/** Uses only the object's own metadata. On the map, an owned object inherits from its owner. */
 export function applicationOf(object: KubeObject): Application | null {
   const { name, labels, annotations } = object.metadata
   const namespace = namespaceOf(object)

@@ -22,7 +22,7 @@ export interface LinkedObject {
   readonly group?: string
 }
 
-/** What is released together. */
+/** A group of objects that are released together. */
 export interface Application {
   readonly source:
     | 'Helm release'
@@ -32,7 +32,7 @@ export interface Application {
     | 'Flux Kustomization'
     | 'Labels'
   readonly name: string
-  /** Of the release or the Flux object. Empty for Argo CD. */
+  /** The namespace of the release or Flux object. Empty for Argo CD. */
   readonly namespace: string
 }
 
@@ -45,7 +45,7 @@ export interface Cause {
   readonly state: 'degraded' | 'progressing' | 'unknown'
   /** One line that names the cause, such as `Secret db-password not found`. */
   readonly title: string
-  /** What Kubernetes reported, or what to do. Can be empty or several lines long. */
+  /** The Kubernetes message or a suggested fix. Can be empty or multiline. */
   readonly detail: string
   /** The object to fix, create or inspect. */
   readonly responsible: LinkedObject
@@ -62,7 +62,7 @@ export interface Evidence {
   readonly at: number
 }
 
-/** A failure that no object's status shows: of admission, a Helm release or the control plane. */
+/** An admission, Helm or control plane failure that is not visible in any object's status. */
 export interface Failure extends Cause {
   readonly effect: Effect
   /** The unavailable Service or missing parameter behind the failure. */

@@ -3,7 +3,7 @@ import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { conditionOf, explained, hasStatus, health, noStatus } from './healthRules.ts'
 import type { Health, HealthState } from './types.ts'
 
-/** The health that a condition gives while it has this status. */
+/** Returns `state` if the condition has the given status; otherwise undefined. */
 function when(object: unknown, type: string, status: string, state: HealthState): Health | undefined {
   const condition = conditionOf(object, type)
   if (condition.status !== status) return undefined
@@ -90,7 +90,7 @@ export function autoscalerHealth(autoscaler: unknown): Health {
   )
 }
 
-/** A budget that is met is healthy, even if it allows no disruption. */
+/** A satisfied PodDisruptionBudget is healthy, even if it allows no disruptions. */
 export function budgetHealth(budget: unknown): Health {
   if (!hasStatus(budget)) return noStatus
   const { reason, source } = conditionOf(budget, 'DisruptionAllowed')

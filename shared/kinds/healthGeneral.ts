@@ -24,7 +24,7 @@ interface Signal {
   readonly source: unknown
 }
 
-/** An object that is not ready is degraded, unless it says that it is paused or still working. */
+/** An object that is not ready is degraded, unless it reports being paused or in progress. */
 const strength: Readonly<Record<WordClass, number>> = {
   failure: 6,
   paused: 5,
@@ -84,7 +84,7 @@ function strongest(signals: readonly (Signal | null)[]): Signal | null {
   return best
 }
 
-/** An empty status shows that the kind has one. Many kinds never have a status, so its absence shows nothing. */
+/** Only an empty status counts as unreported, because many kinds never have a status. */
 function isUnreported(object: unknown): boolean {
   const conditions = at(object, 'status', 'conditions')
   if (conditions !== undefined) return listOf(conditions).length === 0
@@ -125,7 +125,7 @@ function conditionSignals(
   return [...summaries, ...conditions.filter(condition => !isSummary(condition))].map(condition => {
     const signal = conditionSignal(condition)
     if (signal === null || (isReady && isMinor(condition, signal))) return null
-    // The Ready condition can be current although the conditions of the parts were written earlier.
+    // The Ready condition can be current even if component conditions are from an older generation.
     const isStale = (isSummary(condition) || !isReady) && isOutdated(condition, generation)
     return isStale && signal.type !== 'failure'
       ? { type: 'activity', reason: 'Updating', source: null }
@@ -133,7 +133,7 @@ function conditionSignals(
   })
 }
 
-/** A part that is off or pending does not count while the object reports that it is ready. */
+/** A disabled or pending component is ignored while the object reports that it is ready. */
 function isMinor(condition: unknown, { type }: Signal): boolean {
   if (statusOf(condition) === 'True') return type === 'absent'
   return polarityOf(textAt(condition, 'type')) === null || (type !== 'failure' && type !== 'paused')

@@ -30,7 +30,7 @@ const argoStates: ReadonlyMap<string, HealthState> = new Map([
   ['Suspended', 'suspended'],
 ])
 
-/** Argo CD has already judged the resources. Its conditions have a type but no status. */
+/** Argo CD has already assessed resource health. Its conditions have a type but no status. */
 function argoApplication(application: unknown): Health {
   const error = listAt(application, 'status', 'conditions').find(condition =>
     textAt(condition, 'type').endsWith('Error'),

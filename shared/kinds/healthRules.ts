@@ -30,7 +30,7 @@ export function statusOf(condition: unknown): 'True' | 'False' | 'Unknown' {
   return status === 'False' || status === false || status === 'false' ? 'False' : 'Unknown'
 }
 
-/** The status and reason of a condition, which are empty if it is absent, and the condition itself. */
+/** Finds a condition by type. `status` and `reason` are empty if it is absent. */
 export function conditionOf(
   object: unknown,
   type: string,

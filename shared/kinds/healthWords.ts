@@ -1,4 +1,4 @@
-/** Infers meaning from the English words in phases, reasons and condition types. Knows no kind or group. */
+/** Classifies phases, reasons and condition types by keyword, independent of kind or group. */
 
 /** `absent` is the negation of a good word, as in `NotReady`. It is weaker than `failure`. */
 export type WordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 'unknown'
@@ -41,7 +41,7 @@ const summaryTypes = wordSet('Ready Available Healthy Succeeded Successful')
 const maxTextLength = 200
 const maxCacheSize = 5000
 
-/** Large watches repeat a few texts, so results are cached. */
+/** Large watches repeat the same few strings, so results are cached. */
 function cached<Result>(compute: (text: string) => Result | null): (text: string) => Result | null {
   const results = new Map<string, Result | null>()
   return text => {

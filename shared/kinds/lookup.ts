@@ -14,7 +14,7 @@ export interface KindName {
   readonly kind: string
 }
 
-/** Each relation as it reads between two objects, with the type of edge that draws it. */
+/** Maps each relation label to the edge type used to draw it. */
 export const edgeTypes = {
   owns: 'owns',
   manages: 'owns',
@@ -78,7 +78,7 @@ export function kindsIn(group: string, ...names: readonly string[]): readonly Ki
   return names.map(kind => ({ group, kind }))
 }
 
-/** No reference if the name or the kind is empty. */
+/** Returns an empty array if the name or kind is empty. */
 export function named(
   relation: Relation,
   kind: KindName,
@@ -91,7 +91,7 @@ export function named(
     : [{ relation, kind, namespace, name, selector: null, isOptional }]
 }
 
-/** No reference if the selector is null. */
+/** Returns an empty array if the selector is null. */
 export function selectedPods(
   object: KubeObject,
   selector: LabelSelector | null,
@@ -103,14 +103,14 @@ export function selectedPods(
     : [{ relation: 'selects', kind: kinds.pod, namespace, name: '', selector, isOptional }]
 }
 
-/** A plain map of labels as a selector, as Services have it. Null when absent or empty: it selects nothing. */
+/** Reads a Service-style label map as a selector. Returns null (no matches) if absent or empty. */
 export function mapSelector(object: unknown, ...path: readonly string[]): LabelSelector | null {
   const labels = textsAt(object, ...path)
   if (labels === null || Object.keys(labels).length === 0) return null
   return Object.entries(labels).map(([key, value]) => ({ key, operator: 'in', values: [value] }))
 }
 
-/** A LabelSelector at a path. Null when absent or unreadable; an empty one selects everything. */
+/** Returns null if the selector is absent or invalid. An empty selector matches everything. */
 export function selectorAt(object: unknown, ...path: readonly string[]): LabelSelector | null {
   const found = at(object, ...path)
   if (!isMapping(found)) return null

@@ -6,7 +6,7 @@ const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
 export const gatewayRouteKinds = kindsIn(gatewayGroup, 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute')
 export const routeKinds = [{ group: 'networking.k8s.io', kind: 'Ingress' }, ...gatewayRouteKinds]
 
-/** Headless Services and those of an operator often select nothing on purpose, as for absent replicas. */
+/** Headless and operator-owned Services often select no Pods on purpose, e.g. for absent replicas. */
 export function serviceReferences(service: KubeObject): readonly Reference[] {
   if (textAt(service, 'spec', 'type') === 'ExternalName') return []
   const isOptional =

@@ -15,7 +15,7 @@ export interface Owner {
   readonly isController: boolean
 }
 
-/** Owners an object names. They lie in its own namespace or are cluster-scoped. */
+/** Owners are either in the object's namespace or cluster-scoped. */
 export function ownersOf(object: KubeObject): readonly Owner[] {
   return listAt(object, 'metadata', 'ownerReferences')
     .filter(isMapping)
@@ -30,7 +30,7 @@ export function ownersOf(object: KubeObject): readonly Owner[] {
     })
 }
 
-/** What owns it in the first place: the controller, else the first owner named. */
+/** Returns the controller, falling back to the first owner. */
 export function mainOwner(object: KubeObject): Owner | null {
   const owners = ownersOf(object)
   return owners.find(owner => owner.isController) ?? owners[0] ?? null

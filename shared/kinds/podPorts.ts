@@ -1,16 +1,16 @@
 import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
-/** A port that a container declares. Nothing says that it is listened on, nor that others are not. */
+/** A declared container port. Declarations are informational and may not match what is listening. */
 export interface PodPort {
   readonly number: number
-  /** Empty without one. */
+  /** Empty if unnamed. */
   readonly name: string
   /** `TCP`, `UDP` or `SCTP`. */
   readonly protocol: string
   readonly container: string
 }
 
-/** Ports that the containers of a pod specification declare, sidecars last. */
+/** Returns the ports declared in a Pod spec, sidecars last. */
 export function podPorts(spec: unknown): readonly PodPort[] {
   const sidecars = listAt(spec, 'initContainers').filter(
     container => textAt(container, 'restartPolicy') === 'Always',
@@ -25,13 +25,12 @@ export function podPorts(spec: unknown): readonly PodPort[] {
   )
 }
 
-/** The port of a pod by its number or by the name that a container gives it; null when none has the name. */
+/** Resolves a port name or number. Returns null if no TCP port has that name. */
 export function portOfPod(spec: unknown, asked: string): number | null {
   if (isPortNumber(asked)) return Number(asked)
   return podPorts(spec).find(({ name, protocol }) => name === asked && protocol === 'TCP')?.number ?? null
 }
 
-/** A port of a Service by its number or name; null when there is none. */
 export function portOfService(service: KubeObject, asked: string): unknown {
   const ports = listAt(service, 'spec', 'ports')
   const byNumber = (port: unknown): boolean => String(numberAt(port, 'port')) === asked
@@ -40,10 +39,8 @@ export function portOfService(service: KubeObject, asked: string): unknown {
 }
 
 /**
- * Where a port of a Service leads in one of its pods: a number, or the name that the pod's own
- * containers give it. Null when the pod has no port of that name. A headless Service leads to the same
- * number, whatever its target port says. Source of the rule: kubectl,
- * pkg/util/service_port.go, and the API's own words for `targetPort`.
+ * Resolves a Service port's `targetPort` in a pod, or null if the pod has no such named port. A headless
+ * Service ignores `targetPort`. See kubectl's pkg/util/service_port.go.
  */
 export function portBehind(service: KubeObject, port: unknown, podSpec: unknown): number | null {
   const own = numberAt(port, 'port')
@@ -53,7 +50,7 @@ export function portBehind(service: KubeObject, port: unknown, podSpec: unknown)
   return typeof target === 'number' && target !== 0 ? target : own
 }
 
-/** Whether a text is a port's number. Names of ports hold a letter. */
+/** Port names always contain a letter, so they never match. */
 export function isPortNumber(text: string): boolean {
   return /^[0-9]{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535
 }

@@ -57,7 +57,7 @@ function addRestarts(summary: Summary, status: unknown): void {
   if (finished > summary.lastRestart) summary.lastRestart = finished
 }
 
-/** Returns whether an init container is still to finish; the first such one names the status. */
+/** Returns whether an init container is unfinished. The first such container sets the status. */
 function addInitContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: Summary): boolean {
   const statuses = listAt(pod, 'status', 'initContainerStatuses')
   const total = listAt(pod, 'spec', 'initContainers').length

@@ -5,10 +5,9 @@ const day = 24 * hour
 const year = 365 * day
 
 /**
- * An age as kubectl writes it, e.g. `45s`, `3m12s`, `5d3h`, `2y40d`. The steps are those of
- * `HumanDuration` in k8s.io/apimachinery/pkg/util/duration: two units while the larger one is
- * small, one after that.
- * @param milliseconds up to two seconds below zero count as zero (clocks differ); less is `<invalid>`
+ * Formats an age like kubectl: `45s`, `3m12s`, `5d3h`, `2y40d`. Follows `HumanDuration` in
+ * k8s.io/apimachinery/pkg/util/duration. Tolerates two seconds of clock skew; more negative ages are
+ * `<invalid>`.
  */
 export function formatAge(milliseconds: number): string {
   if (!Number.isFinite(milliseconds) || milliseconds <= -2 * second) return '<invalid>'
@@ -32,7 +31,7 @@ function twoUnits(age: number, large: number, largeName: string, small: number, 
 
 const agePattern = /^(?:(\d+)y)?(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/
 
-/** Milliseconds of an age as kubectl writes it; null for anything else (`<unknown>`, `<invalid>`). */
+/** Parses a kubectl age into milliseconds. Returns null for other text, such as `<unknown>`. */
 export function parseAge(text: string): number | null {
   const match = text === '' ? null : agePattern.exec(text)
   if (match === null) return null
@@ -46,7 +45,7 @@ export function parseAge(text: string): number | null {
   )
 }
 
-/** A text around an age: `3 (5m ago)` has the prefix `3 (`, five minutes, and the suffix ` ago)`. */
+/** An age embedded in text: `3 (5m ago)` has the prefix `3 (` and the suffix ` ago)`. */
 export interface AgeInText {
   readonly prefix: string
   /** Milliseconds. */
@@ -56,9 +55,9 @@ export interface AgeInText {
 
 const agoPattern = /^(.*?)(\d[\dydhms]*)( ago\)?)$/
 
-/** Finds `… ago` at the end of a cell, as the Restarts column of pods has it; null when there is none. */
+/** Parses a cell that ends in `… ago`, as in the Restarts column. Returns null otherwise. */
 export function parseAgo(text: string): AgeInText | null {
-  // Nearly every cell ends otherwise, and this runs for each of them.
+  // Fast path: this runs for every cell, and few match.
   if (!text.endsWith(' ago)') && !text.endsWith(' ago')) return null
   const match = agoPattern.exec(text)
   const age = match?.[2] === undefined ? null : parseAge(match[2])

@@ -9,9 +9,8 @@ export interface FieldRequirement {
 export type FieldSelector = readonly FieldRequirement[]
 
 /**
- * Reads a field selector as kubectl's `--field-selector` has it: `field=value`, `field==value`,
- * `field!=value`, joined by commas; `\\`, `\,` and `\=` stand for themselves
- * (k8s.io/apimachinery/pkg/fields/selector.go).
+ * Parses `--field-selector` syntax: comma-separated `=`, `==` and `!=` terms, with the escapes `\\`, `\,` and
+ * `\=`. See k8s.io/apimachinery/pkg/fields/selector.go.
  */
 export function parseFieldSelector(text: string): ParsedSelector<FieldSelector> {
   return attempt(() =>
@@ -21,12 +20,12 @@ export function parseFieldSelector(text: string): ParsedSelector<FieldSelector> 
   )
 }
 
-/** @param textOf text of a field of the object; an absent field counts as empty, as on the server. */
+/** @param getField returns a field's value, or `''` if absent, as the API server does */
 export function matchesFields(selector: FieldSelector, textOf: (field: string) => string): boolean {
   return selector.every(({ field, negated, value }) => (textOf(field) === value) !== negated)
 }
 
-/** Text of a dotted field path of an object, e.g. `status.phase`; empty where there is none. */
+/** Returns the value at a dotted path such as `status.phase` as a string, or `''` if absent. */
 export function fieldText(object: unknown, path: string): string {
   let value = object
   for (const step of path.split('.')) {

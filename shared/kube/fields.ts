@@ -3,14 +3,14 @@ import { tryParseExact } from './json.ts'
 import type { KubeObject, ManagedFieldsEntry } from './object.ts'
 import { type FieldPath, isScalar, type PathElement, type Scalar } from './path.ts'
 
-/** One entry of managedFields: who wrote, how and when. */
+/** The metadata of a `managedFields` entry. */
 export interface FieldOwner {
   readonly manager: string
   readonly operation: 'Apply' | 'Update'
   readonly apiVersion: string
   /** Empty for the object itself. */
   readonly subresource: string
-  /** Milliseconds since the epoch; null when the entry tells none. */
+  /** Milliseconds since the epoch; null if missing or invalid. */
   readonly time: number | null
 }
 
@@ -20,10 +20,7 @@ export interface OwnedFields {
   readonly paths: readonly FieldPath[]
 }
 
-/**
- * Owners of the parts of one object as it stands. A field below an atomic list or map belongs
- * to whoever owns the whole; one that no entry names belongs to nobody.
- */
+/** A tree of field owners. Fields inside an atomic list or map inherit its owners. */
 export interface Ownership {
   readonly owners: readonly FieldOwner[]
   readonly children: ReadonlyMap<string | number, Ownership>
@@ -32,12 +29,12 @@ export interface Ownership {
 interface SetNode {
   readonly element: PathElement | null
   readonly owners: FieldOwner[]
-  /** Those of `owners` that own everything below too. */
+  /** The subset of `owners` that also own all descendants. */
   readonly wholeOwners: FieldOwner[]
   readonly children: Map<string, SetNode>
 }
 
-/** Every entry of managedFields with the paths it owns. Entries that cannot be read own nothing. */
+/** Lists the paths that each `managedFields` entry owns. Malformed entries own nothing. */
 export function readOwnedFields(object: KubeObject): readonly OwnedFields[] {
   return entriesOf(object).map(entry => {
     const paths: FieldPath[] = []
@@ -46,14 +43,14 @@ export function readOwnedFields(object: KubeObject): readonly OwnedFields[] {
   })
 }
 
-/** Who owns which part of the object: the tree follows the object's own fields and indices. */
+/** Builds an ownership tree that mirrors the object's fields and list indices. */
 export function readOwnership(object: KubeObject): Ownership {
   const root = newNode(null)
   for (const entry of entriesOf(object)) addEntry(root, entry.fieldsV1, ownerOf(entry))
   return project(root, object, [])
 }
 
-/** Owners of the part at a path of field names and indices; empty when nobody owns it. */
+/** Returns an empty array if the path has no owner. */
 export function ownersAt(ownership: Ownership, path: readonly (string | number)[]): readonly FieldOwner[] {
   let node = ownership
   for (const element of path) {
@@ -81,8 +78,8 @@ function ownerOf(entry: ManagedFieldsEntry): FieldOwner {
 }
 
 /**
- * `f:<name>`, `k:<key fields as JSON>`, `v:<value as JSON>` or `i:<index>`: the encoding of
- * sigs.k8s.io/structured-merge-diff. Null for anything else, `.` included.
+ * Parses a structured-merge-diff path element: `f:<name>`, `k:<JSON key>`, `v:<JSON value>` or `i:<index>`.
+ * Returns null for anything else, including `.`.
  */
 function parseElement(text: string): PathElement | null {
   const body = text.slice(2)
@@ -148,7 +145,7 @@ function union(own: readonly FieldOwner[], inherited: readonly FieldOwner[]): re
   return [...new Set([...own, ...inherited])]
 }
 
-/** Finds the node of a list item in one pass over the set, whatever key fields it uses. */
+/** Indexes the node's children once and returns a lookup from list item to child node. */
 function itemMatcher(
   node: SetNode,
   list: readonly unknown[],

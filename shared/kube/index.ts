@@ -1,7 +1,4 @@
-/**
- * The Kubernetes vocabulary: objects, group-version-resource and references. Pure types and
- * functions that every process shares.
- */
+/** Core Kubernetes types and pure helpers shared by all processes. */
 
 export * from './access.ts'
 export { formatAge, parseAge, parseAgo } from './age.ts'

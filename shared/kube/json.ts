@@ -1,7 +1,6 @@
 /**
- * JSON with whole numbers of 64 bits, which Kubernetes has and a double has not: beyond 2^53 they are bigints.
- * Any field of any object may hold one, so `JSON.stringify` itself is taught to write their digits, by the hook
- * that the language has for it (tc39/proposal-json-parse-with-source), and no caller has to think of it.
+ * Any Kubernetes field can contain an int64, which is parsed as a bigint above 2^53. This hook lets plain
+ * `JSON.stringify` serialize them (see tc39/proposal-json-parse-with-source).
  */
 Object.defineProperty(BigInt.prototype, 'toJSON', {
   configurable: true,
@@ -10,21 +9,24 @@ Object.defineProperty(BigInt.prototype, 'toJSON', {
   },
 })
 
-/** 2^53 has 16 digits. A reviver makes parsing several times slower, so it is handed in only where they stand. */
+/** 2^53 has 16 digits. A reviver is several times slower, so use one only if this matches. */
 const longNumber = /(?<![\w".])\d{16}/
 
-/** `JSON.parse` without a digit lost: for all that is compared or may be written back. @throws SyntaxError */
+/**
+ * `JSON.parse` that preserves int64 values. Use it for data that is compared or written back.
+ * @throws SyntaxError
+ */
 export function parseExact(text: string): unknown {
   try {
     return longNumber.test(text) ? JSON.parse(text, exact) : JSON.parse(text)
   } catch (error) {
-    // A reviver takes fewer levels than a server: one object of thousands of them must not hide a whole list.
+    // A reviver overflows the stack on deep nesting, and one such object must not fail a whole list.
     if (error instanceof RangeError) return JSON.parse(text)
     throw error
   }
 }
 
-/** The same numbers are bigints as in YAML (`shared/manifest`), so that a printed object reads as itself. */
+/** Uses the same bigint range as the YAML parser, so printed objects round-trip. */
 function exact(_key: string, value: unknown, { source = '' } = {}): unknown {
   if (Number.isSafeInteger(value) || !/^-?\d+$/.test(source)) return value
   const whole = BigInt(source)

@@ -1,34 +1,30 @@
 import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
 import type { KubeObject } from './object.ts'
 
-/**
- * What is known of a kind. Only `known` says that something is not there: what may not be read,
- * or is not read yet, never counts as missing.
- */
+/** The load state of a list. Forbidden or still-loading objects are never treated as missing. */
 export type Known =
   | {
       readonly state: 'known'
       readonly items: readonly KubeObject[]
       readonly staleSince: number | null
-      /** Why there may be more than `items`, of which nothing can be told; absent where they are all. */
+      /** Set if `items` may be incomplete. */
       readonly partial?: AppErrorBody
     }
   | { readonly state: 'loading' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
-  /** The server offers no such kind. */
   | { readonly state: 'notServed' }
 
 export function itemsOf(known: Known): readonly KubeObject[] {
   return known.state === 'known' ? known.items : []
 }
 
-/** Why it cannot be told that something is not there; null where it can, or is not known yet. */
+/** Returns the error that makes the list incomplete, or null if it is complete or still loading. */
 export function gapOf(known: Known): AppErrorBody | null {
   if (known.state === 'unreadable') return known.error
   return known.state === 'known' ? (known.partial ?? null) : null
 }
 
-/** How one kind that a view needs is doing, for banners and empty states. */
+/** The load state of a kind that a view depends on, for banners and empty states. */
 export interface SourceNote {
   readonly kind: string
   readonly state: 'loading' | 'live' | 'stale' | 'unreadable' | 'notServed'
@@ -52,13 +48,13 @@ export function noteOf(kind: string, known: Known): SourceNote {
     : { kind, state: known.state }
 }
 
-/** Like `noteOf`, but every partial list counts as unreadable. */
+/** Like `toSourceNote`, but every partial list counts as unreadable. */
 export function strictNote(kind: string, known: Known): SourceNote {
   const error = gapOf(known)
   return error === null ? noteOf(kind, known) : { kind, state: 'unreadable', error }
 }
 
-/** One sentence for each source that is stale, unreadable or still loading. */
+/** Returns a message for each source that is stale, unreadable or still loading. */
 export function sourceGaps(notes: readonly SourceNote[]): readonly string[] {
   const gaps = notes.filter(({ state }) => state !== 'live')
   return [

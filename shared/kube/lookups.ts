@@ -19,18 +19,17 @@ export interface ObjectSource {
   objects(wanted: WantedObjects): Known
 }
 
-/** A kind as gates look for it, with its words for sentences. */
 export interface LookedFor {
   readonly group: string
   readonly version: string
   readonly kind: string
 }
 
-/** Why something is not known: it is being read, or may not be read. */
+/** The result of a lookup whose objects are still loading or unreadable. */
 export interface NotKnown {
   readonly state: 'unknown'
   readonly why: string
-  /** Absent while it is being read. */
+  /** Absent while loading. */
   readonly gap?: AppErrorBody
 }
 
@@ -38,7 +37,7 @@ export type FoundObjects =
   | {
       readonly state: 'known'
       readonly items: readonly KubeObject[]
-      /** Why there may be more than `items`. */
+      /** Set if `items` may be incomplete. */
       readonly gap?: AppErrorBody
     }
   | NotKnown
@@ -48,7 +47,7 @@ export type FoundObject =
   | { readonly state: 'absent' }
   | NotKnown
 
-/** All objects of a kind in a namespace (empty: cluster-scoped), by name. */
+/** Lists a kind's objects in a namespace, sorted by name. Pass `''` for cluster-scoped kinds. */
 export function listObjects(source: ObjectSource, wanted: LookedFor, namespace: string): FoundObjects {
   const known = source.objects({ ...wanted, namespace, name: '' })
   switch (known.state) {
@@ -66,7 +65,7 @@ export function listObjects(source: ObjectSource, wanted: LookedFor, namespace: 
   }
 }
 
-/** Lists in order by namespace: the same one is asked for with every request. */
+/** Caches sorted lists by namespace, since every admission request repeats the same lookups. */
 const sortedLists = new WeakMap<readonly KubeObject[], Map<string, readonly KubeObject[]>>()
 
 function inOrder(items: readonly KubeObject[], namespace: string): readonly KubeObject[] {
@@ -84,13 +83,12 @@ function inOrder(items: readonly KubeObject[], namespace: string): readonly Kube
   return named
 }
 
-/** Why a list is not known to be whole; null where it is. */
+/** Returns why the list may be incomplete, or null if it is complete. */
 export function missingOf(found: FoundObjects): NotKnown | null {
   if (found.state === 'unknown') return found
   return found.gap === undefined ? null : { state: 'unknown', why: found.gap.message, gap: found.gap }
 }
 
-/** One object by its name. */
 export function findObject(
   source: ObjectSource,
   wanted: LookedFor,
@@ -124,7 +122,7 @@ function isObject(item: unknown): item is KubeObject {
 
 const placed = (namespace: string): string => (namespace === '' ? '' : ` in namespace ${namespace}`)
 
-/** Byte order, as Go sorts texts; for names of objects, which are ASCII, that of code units. */
+/** Compares by code unit, which matches Go's byte order for ASCII names. */
 export function compareNames(one: string, other: string): number {
   return one < other ? -1 : one > other ? 1 : 0
 }

@@ -1,7 +1,7 @@
 import { at, fieldsOf, listAt, listOf, numberOf, stringOf } from './access.ts'
 import type { KubeObject } from './object.ts'
 
-/** What of an object's metadata admission needs, read without trust. */
+/** The metadata that admission needs, read defensively. */
 export interface ObjectIdentity {
   readonly name: string
   readonly namespace: string
@@ -25,15 +25,15 @@ export function identityOf(object: KubeObject): ObjectIdentity {
   }
 }
 
-/** Who wrote an object, from its managedFields. */
+/** A field manager from `managedFields`. */
 export interface Writer {
   readonly manager: string
   readonly operation: string
-  /** Milliseconds since the epoch of the last write; 0 when not told. */
+  /** The time of the last write in milliseconds since the epoch, or 0. */
   readonly at: number
 }
 
-/** Managers, the latest first; each once. Writers of subresources such as status are left out. */
+/** Returns distinct managers, most recent first. Ignores writes to subresources such as status. */
 export function writersOf(object: KubeObject): readonly Writer[] {
   const latest = new Map<string, Writer>()
   for (const entry of listOf(fieldsOf(object.metadata).managedFields)) {

@@ -1,4 +1,4 @@
-/** `*` stands for any text, `?` for one character, everything else for itself. The whole name must fit. */
+/** Matches the whole name against a glob pattern with `*` and `?` wildcards. */
 export function matchesName(pattern: string, name: string): boolean {
   const source = pattern
     .replace(/[\\^$.|+()[\]{}]/g, '\\$&')

@@ -1,11 +1,11 @@
-/** Names as the server checks them (apimachinery’s `validate/content`); each fault in its words. */
+/** Port of apimachinery's `validate/content`. Error messages match the API server's. */
 
 const dnsLabel = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 const dnsSubdomain = `${dnsLabel}(\\.${dnsLabel})*`
 const labelKey = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'
 const labelValueForm = `(${labelKey})?`
 
-/** Bytes, as limits of names count them. */
+/** Returns the UTF-8 length, which is what name limits count. */
 export function byteLength(text: string): number {
   let bytes = 0
   for (const character of text) {
@@ -60,7 +60,7 @@ const keyWords =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"
 const keyExamples = ['MyName', 'my.name', '123-abc']
 
-/** A qualified name: a name, with a DNS subdomain before it or not. */
+/** A qualified name has an optional DNS subdomain prefix. */
 export function qualifiedNameFaults(text: string): readonly string[] {
   const parts = text.split('/')
   if (parts.length > 2)
@@ -94,7 +94,7 @@ export function labelValueFaults(text: string): readonly string[] {
   return faults
 }
 
-/** Keys of a ConfigMap or a Secret. */
+/** Validates a ConfigMap or Secret key. */
 export function fileNameFaults(text: string): readonly string[] {
   const faults = byteLength(text) > 253 ? ['must be no more than 253 characters'] : []
   if (!/^[-._a-zA-Z0-9]+$/.test(text))
@@ -110,12 +110,11 @@ export function fileNameFaults(text: string): readonly string[] {
   return faults
 }
 
-/** What may stand in a path of the API. */
 export function pathSegmentFaults(text: string): readonly string[] {
   if (text === '.' || text === '..') return [`may not be '${text}'`]
   return ['/', '%'].filter(part => text.includes(part)).map(part => `may not contain '${part}'`)
 }
 
-/** A name that something is put behind may end with a dash. The server cuts one character too many. */
+/** Masks the trailing dash allowed in a name prefix. Like upstream, drops one extra character. */
 export const asPrefix = (text: string): string =>
   text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text

@@ -1,6 +1,6 @@
 import type { ResourceInfo } from './resource.ts'
 
-/** Short names that people use for kinds whose API gives none. */
+/** Common abbreviations for kinds that have no official short name. */
 const commonAliases: ReadonlyMap<string, string> = new Map([
   ['validatingadmissionpolicies', 'vap'],
   ['validatingadmissionpolicybindings', 'vapb'],
@@ -12,13 +12,10 @@ const commonAliases: ReadonlyMap<string, string> = new Map([
   ['rolebindings', 'rb'],
 ])
 
-/**
- * Characters of what names an object, at most: what is longer is no object of a cluster. Names are
- * bounded to 253 by nearly every kind, and by what fits into an address for the others.
- */
+/** Nearly all kinds limit names to 253 characters; the rest are limited only by URL length. */
 export const longest = { group: 253, version: 63, resource: 253, namespace: 253, name: 1024 } as const
 
-/** Every word that means a kind, in lower case: plural, singular, kind and short names. */
+/** Returns all lowercase names for a kind: plural, singular, kind and short names. */
 export function kindNames(info: ResourceInfo): readonly string[] {
   const alias = commonAliases.get(info.resource)
   return [

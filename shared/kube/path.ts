@@ -1,24 +1,24 @@
 import { isMapping } from './access.ts'
 export type Scalar = string | number | bigint | boolean | null
 
-/** A list item named by the values of its key fields, in order of the field names. */
+/** Identifies a list item by its key fields, ordered by field name. */
 export interface KeyElement {
   readonly key: readonly (readonly [field: string, value: Scalar])[]
 }
 
-/** An item of a set named by its value. */
+/** Identifies a set item by its value. */
 export interface ValueElement {
   readonly value: Scalar
 }
 
 /**
- * One step into an object: a field's name, a list index, or a list item by key or by value.
- * Keys and values survive insertions and reordering, which indices do not.
+ * A field name, list index, item key or item value. Unlike indices, keys and values survive insertions and
+ * reordering.
  */
 export type PathElement = string | number | KeyElement | ValueElement
 export type FieldPath = readonly PathElement[]
 
-/** A path in words, e.g. `spec.containers[name=web].image` or `metadata.labels["a/b"]`. */
+/** Formats a path as `spec.containers[name=web].image` or `metadata.labels["a/b"]`. */
 export function formatPath(path: FieldPath): string {
   let text = ''
   for (const element of path) {
@@ -39,7 +39,7 @@ function formatScalar(value: Scalar): string {
   return typeof value === 'string' && /^[\w./:-]+$/.test(value) ? value : JSON.stringify(value)
 }
 
-/** Text that is equal for equal elements and different for all others, of whatever type. */
+/** Returns a string that uniquely identifies the element, for use as a map key. */
 export function elementKey(element: PathElement): string {
   if (typeof element === 'string') return `f:${element}`
   if (typeof element === 'number') return `i:${element}`
@@ -52,8 +52,8 @@ export function isScalar(value: unknown): value is Scalar {
 }
 
 /**
- * The item's key as an element, or null when the item is no mapping or a key field holds no
- * scalar. `defaults` stand in for key fields that are absent (`protocol: TCP`).
+ * Returns null if the item is not a map or a key field is not a scalar. `defaults` fills in omitted key
+ * fields, such as `protocol: TCP`.
  */
 export function keyOfItem(
   item: unknown,

@@ -18,8 +18,8 @@ const factors: ReadonlyMap<string, number> = new Map([
 ])
 
 /**
- * A quantity (`500m`, `1.5Gi`, `1e3`) as a number, good for ordering and rough sums; null for
- * other text. Values beyond 2^53 lose their last digits.
+ * Parses a quantity (`500m`, `1.5Gi`, `1e3`) for sorting and approximate sums. Returns null if invalid. Loses
+ * precision above 2^53.
  */
 export function quantityNumber(text: string): number | null {
   const match = /^([+-]?(?:\d+\.?\d*|\.\d+))(?:[eE]([+-]?\d+)|([numkMGTPE]i?|Ki)?)$/.exec(text)

@@ -1,16 +1,16 @@
 import { type Resource, resourceKey } from './resource.ts'
 
-/** Identity of a context: kubeconfig file plus context name, as one opaque string. */
+/** An opaque ID built from the kubeconfig path and the context name. */
 export type ContextId = string
 
-/** Names one object of one context. The namespace is empty for cluster-scoped kinds. */
+/** Identifies an object within a context. `namespace` is empty for cluster-scoped kinds. */
 export interface ObjectRef {
   readonly resource: Resource
   readonly namespace: string
   readonly name: string
 }
 
-/** Key of an object within its context. Names hold no `|`; those of some RBAC kinds hold `:` and `/`-free text. */
+/** A unique key within a context. The separator is `|` because RBAC names can contain `:`. */
 export function refKey(ref: ObjectRef): string {
   return `${resourceKey(ref.resource)}|${ref.namespace}|${ref.name}`
 }

@@ -4,13 +4,13 @@ export interface GroupVersion {
   readonly version: string
 }
 
-/** Group, version and plural: the address of a kind in the API. */
+/** A group-version-resource. */
 export interface Resource extends GroupVersion {
   /** Lower-case plural, e.g. `pods`. */
   readonly resource: string
 }
 
-/** What discovery says of one resource (not a subresource). */
+/** Discovery information for a top-level resource. */
 export interface ResourceInfo extends Resource {
   readonly kind: string
   readonly singular: string
@@ -18,7 +18,7 @@ export interface ResourceInfo extends Resource {
   readonly categories: readonly string[]
   readonly namespaced: boolean
   readonly verbs: readonly string[]
-  /** True in the version that the server prefers for its group. */
+  /** Whether this is the group's preferred version. */
   readonly preferred: boolean
   readonly subresources: readonly SubresourceInfo[]
 }
@@ -41,7 +41,7 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
   return { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) }
 }
 
-/** Why no API server accepts a kind. `spelling` is the built-in kind that matches it when case is ignored. */
+/** Returns an error for an invalid kind. `spelling` is the built-in kind that matches ignoring case. */
 export function kindError(kind: string, spelling: string = kind): string | undefined {
   // The kind of a CRD may contain hyphens.
   if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'

@@ -1,7 +1,7 @@
 import { labelValueFaults, qualifiedNameFaults } from './nameValidation.ts'
 import { attempt, type ParsedSelector, Refusal } from './selectorSyntax.ts'
 
-/** `=` and `==` are read as `in` with one value, `!=` as `notIn`: they mean the same. */
+/** `=` and `==` are normalized to `in` with one value, and `!=` to `notIn`. */
 export type LabelOperator = 'in' | 'notIn' | 'exists' | 'notExists' | 'greater' | 'less'
 
 export interface LabelRequirement {
@@ -10,10 +10,10 @@ export interface LabelRequirement {
   readonly values: readonly string[]
 }
 
-/** Requirements that must all hold. Empty: everything matches. */
+/** All requirements must match. An empty selector matches everything. */
 export type LabelSelector = readonly LabelRequirement[]
 
-/** `spec.selector` and the like as objects carry it: `metav1.LabelSelector`. */
+/** `metav1.LabelSelector`, as used in `spec.selector`. */
 export interface LabelSelectorObject {
   readonly matchLabels?: Readonly<Record<string, string>>
   readonly matchExpressions?: readonly {
@@ -25,10 +25,7 @@ export interface LabelSelectorObject {
 
 export type Labels = Readonly<Record<string, string>>
 
-/**
- * Reads a label selector as kubectl's `-l` has it. Grammar and limits are those of
- * k8s.io/apimachinery/pkg/labels/selector.go.
- */
+/** Parses `kubectl -l` syntax. Follows k8s.io/apimachinery/pkg/labels/selector.go. */
 export function parseLabelSelector(text: string): ParsedSelector<LabelSelector> {
   return attempt(() => {
     const reader = new Reader(text)
@@ -42,7 +39,7 @@ export function parseLabelSelector(text: string): ParsedSelector<LabelSelector> 
   })
 }
 
-/** Text that parses to an equal selector. */
+/** The inverse of `parseLabelSelector`. */
 export function printLabelSelector(selector: LabelSelector): string {
   return selector.map(printRequirement).join(',')
 }
@@ -105,7 +102,7 @@ const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([
   ['DoesNotExist', 'notExists'],
 ])
 
-/** Words and symbols of a label selector, with their places. */
+/** A tokenizer that tracks offsets for error messages. */
 class Reader {
   readonly #tokens: readonly { readonly text: string; readonly at: number }[]
   readonly #end: number
@@ -250,7 +247,7 @@ function printRequirement({ key, operator, values }: LabelRequirement): string {
 }
 
 function requirementHolds({ key, operator, values }: LabelRequirement, labels: Labels | undefined): boolean {
-  // A label without a value is the empty label to the server (kubernetes#129176).
+  // The API server treats a null label value as the empty string (kubernetes#129176).
   const value = labels && Object.hasOwn(labels, key) ? String(labels[key] ?? '') : undefined
   switch (operator) {
     case 'exists':

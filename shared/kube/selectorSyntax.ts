@@ -1,4 +1,4 @@
-/** Where and why a selector cannot be read. `at` counts UTF-16 units from 0. */
+/** A selector syntax error. `offset` is 0-based, in UTF-16 code units. */
 export interface SelectorProblem {
   readonly message: string
   readonly at: number
@@ -9,7 +9,7 @@ export type ParsedSelector<T> =
   | { readonly ok: true; readonly selector: T }
   | { readonly ok: false; readonly problem: SelectorProblem }
 
-/** Carries a problem out of nested parsing functions; never leaves this folder. */
+/** Thrown inside the parsers and converted to a result by `tryParse`. */
 export class Refusal extends Error {
   readonly problem: SelectorProblem
 
@@ -19,7 +19,6 @@ export class Refusal extends Error {
   }
 }
 
-/** Runs `read`; a refusal becomes the problem. */
 export function attempt<T>(read: () => T): ParsedSelector<T> {
   try {
     return { ok: true, selector: read() }

@@ -1,11 +1,9 @@
-/** User names of ServiceAccounts, and the groups that the API server adds to a user. */
-
 interface User {
   readonly username: string
   readonly groups: readonly string[]
 }
 
-/** The ServiceAccount that a user name stands for, or null. */
+/** Returns null if the username is not a ServiceAccount's. */
 export function serviceAccountOf(
   username: string,
 ): { readonly namespace: string; readonly name: string } | null {

@@ -2,25 +2,24 @@ import type { LogSpan } from '#shared/ipc/index.ts'
 import { Sequences } from './sequences.ts'
 import { plainStyle, type Style, spanOf, styleAfter } from './style.ts'
 
-/** A line without terminal codes, and the looks that they gave it. */
+/** A line with its escape sequences converted to style spans. */
 export interface PlainLine {
   readonly text: string
-  /** Cover the text from its begin; what they do not cover is plain. */
+  /** Contiguous from the start of `text`. Any remaining text is unstyled. */
   readonly spans: readonly LogSpan[]
 }
 
-/** What a terminal acts on, and the zero byte. Tab and all other control characters stay in the text. */
+/** NUL and the control characters that a terminal interprets. Others, such as tab, are preserved. */
 const acting = /[\u0000\u0005\u0007\b\r\u000e\u000f\u001b\u0090\u0098\u009b-\u009f]/
-/** Of a longer line, or of longer parts of it, what comes later stands for all that it was written over. */
+/** Above this length, overwriting replaces the whole line instead of individual cells. */
 const mostCells = 50_000
-/** Spans of one line; a line of more looks than that goes on plain. */
+/** Text beyond this many spans is unstyled. */
 const mostSpans = 2000
 
 /**
- * Takes the terminal codes out of a line: colours and weights become spans; titles, hyperlinks, the
- * clipboard (OSC 52), cursor movement, reports, device strings and bells go. Carriage returns and
- * backspaces overwrite as on a terminal. Zero bytes become U+FFFD. Linear in the line.
- * @param isCut whether the line goes on behind the text
+ * Converts SGR sequences to spans and strips all others, including titles, hyperlinks, OSC 52 and cursor
+ * movement. Carriage returns and backspaces overwrite as in a terminal, and NUL becomes U+FFFD. Runs in
+ * linear time.
  */
 export function plainLine(raw: string, isCut = false): PlainLine {
   const line = raw.endsWith('\r') && !isCut ? raw.slice(0, -1) : raw
@@ -38,7 +37,7 @@ export function plainLine(raw: string, isCut = false): PlainLine {
   return screen.line()
 }
 
-/** Does what stands at `at`; answers where the line goes on. */
+/** Applies the control character or sequence at `index` and returns the index after it. */
 function act(line: string, at: number, sequences: Sequences, screen: Screen): number {
   switch (line.charCodeAt(at)) {
     case 0x00:
@@ -67,15 +66,15 @@ interface Cell {
   readonly style: Style
 }
 
-/** The one row of a terminal that the line is written to. */
+/** A one-row terminal emulator. */
 class Screen {
   style: Style = plainStyle
-  /** Runs in the order in which they were written, as long as nothing was overwritten. */
+  /** Append-only text runs, used until the first overwrite. */
   #runs: Cell[] = []
-  /** Character by character from the first overwriting on; undefined: erased. */
+  /** One cell per character, used after the first overwrite. Erased cells are undefined. */
   #cells: (Cell | undefined)[] | null = null
   #column = 0
-  /** All cells before this one are erased: they are not erased again. */
+  /** Cells before this index are already erased, which avoids repeated work. */
   #erased = 0
   /** Characters written since the row was last empty. */
   #length = 0
@@ -103,7 +102,7 @@ class Screen {
     this.#column = Math.max(0, this.#column - 1)
   }
 
-  /** `CSI K`: from the cursor on, with 1 up to it, with 2 the whole row. */
+  /** `CSI K`: erases to the end of the row (default), to the start (1) or the whole row (2). */
   erase(parameters: string): void {
     if (this.#length > mostCells) {
       if (parameters === '1' || parameters === '2') this.#clear()

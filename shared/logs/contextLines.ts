@@ -1,18 +1,15 @@
-/**
- * Which lines stand around those that are met, told line by line in their order: a met line brings those
- * before it that were held back, and lets those after it through.
- */
+/** Tracks the context lines around matches, like `grep -C`. Lines must be added in order. */
 export class ContextLines {
   readonly #around: number
   #held: number[] = []
   #after = 0
 
-  /** @param around lines before and after each one */
+  /** @param size the number of lines to show before and after each match */
   constructor(around: number) {
     this.#around = around
   }
 
-  /** @returns lines to show now, in order, the met one not among them */
+  /** Records a match and returns the preceding context lines to show. */
   met(): readonly number[] {
     const before = this.#around === 0 ? [] : this.#held.slice(-this.#around)
     this.#held = []
@@ -20,7 +17,7 @@ export class ContextLines {
     return before
   }
 
-  /** Whether a line that is not met is shown all the same, because of one before it. */
+  /** Records a non-matching line and returns whether it is trailing context. */
   missed(line: number): boolean {
     if (this.#after > 0) {
       this.#after--
@@ -28,12 +25,11 @@ export class ContextLines {
     }
     if (this.#around === 0) return false
     this.#held.push(line)
-    // Shortened now and then: a shift for every line would move them all.
+    // Trim in batches to avoid shifting the array for every line.
     if (this.#held.length >= 2 * this.#around) this.#held = this.#held.slice(-this.#around)
     return false
   }
 
-  /** Lines before `line` are not there any more. */
   forget(line: number): void {
     this.#held = this.#held.filter(held => held >= line)
   }

@@ -1,23 +1,21 @@
 import { isMapping } from '#shared/kube/index.ts'
 
 export interface FieldBounds {
-  /** Members that are taken up, counted over all depths. */
+  /** Maximum number of fields after flattening. */
   readonly members: number
-  /** Characters of one value. */
+  /** Maximum length of one value. */
   readonly length: number
-  /** Characters of all values. */
+  /** Maximum combined length of all values. */
   readonly total: number
 }
 
-/** What is shown of one line. */
 const shown: FieldBounds = { members: 100, length: 2000, total: 8000 }
-/** Members of members are joined with dots so deep; what lies deeper is JSON text. */
+/** Objects nested deeper than this are shown as JSON instead of flattened. */
 const deepest = 5
 
 /**
- * The members of a line that is one JSON object, as text: those of members are joined with dots
- * (`request.path`), lists stay JSON. Null for every other line. Bounded: further members are left out, and
- * long values end with an ellipsis.
+ * Flattens a JSON log line into dotted keys (`request.path`) and string values. Arrays stay as JSON. Extra
+ * fields are dropped and long values truncated. Returns null if the line is not a JSON object.
  */
 export function jsonFields(
   text: string,
@@ -40,7 +38,7 @@ export function jsonFields(
   return Object.fromEntries(found)
 }
 
-/** The value of one member by its joined name; undefined where there is none. */
+/** Returns the value at a dotted key, or undefined. */
 export function fieldOf(text: string, key: string): string | undefined {
   const object = parsedObject(text)
   return object === null ? undefined : lookedUp(object, key, 1)
@@ -61,7 +59,7 @@ function lookedUp(object: Readonly<Record<string, unknown>>, key: string, depth:
   return undefined
 }
 
-/** Answers false when there is no more room. */
+/** Returns false once `addField` reaches a limit. */
 function flatten(
   object: Readonly<Record<string, unknown>>,
   prefix: string,
@@ -79,7 +77,7 @@ function flatten(
   return true
 }
 
-/** A number too long for arithmetic, such as an id, keeps its digits. */
+/** Detects numbers, such as IDs, that would lose digits as doubles. */
 const longNumber = /\d{16}/
 
 function parsedObject(text: string): Readonly<Record<string, unknown>> | null {
@@ -108,7 +106,7 @@ function textOf(value: unknown): string {
   try {
     return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)
   } catch {
-    // Nested deeper than can be written.
+    // Too deeply nested to serialize.
     return '…'
   }
 }

@@ -3,24 +3,24 @@ import { AppError } from '#shared/errors/index.ts'
 import type { LogFilter, LogLevelName, LogSearch } from '#shared/ipc/index.ts'
 import { fieldOf } from './fields.ts'
 
-/** Whether a text is met. Linear in the text, whatever the pattern. */
+/** Runs in linear time for any pattern. */
 export type TextTest = (text: string) => boolean
 
 export interface CompiledFilter {
-  /** Lets everything through. */
+  /** True if the filter matches every line. */
   readonly isEmpty: boolean
-  /** Null: any text. Inverted where the filter is. */
+  /** Null matches any text. Already accounts for `isInverted`. */
   readonly meetsText: TextTest | null
-  /** Null: any level. */
+  /** Null matches any level. */
   readonly levels: ReadonlySet<LogLevelName | null> | null
-  /** Null: whatever its members. */
+  /** Null if there are no field conditions. */
   readonly meetsFields: TextTest | null
-  /** Sources that are left out. */
+  /** IDs of excluded sources. */
   readonly hidden: ReadonlySet<number>
   readonly around: number
 }
 
-/** @throws AppError `invalid` for a pattern that is none, with its place */
+/** @throws AppError `invalid` for an invalid regular expression */
 export function compileFilter(filter: LogFilter): CompiledFilter {
   const { text, levels, fields, hidden, isInverted } = filter
   const meets = text === '' ? null : textTest(filter)
@@ -34,7 +34,10 @@ export function compileFilter(filter: LogFilter): CompiledFilter {
   }
 }
 
-/** Null for an empty search, which meets nothing. @throws AppError `invalid` as above */
+/**
+ * Returns null for an empty search.
+ * @throws AppError `invalid` for an invalid regular expression
+ */
 export function compileSearch(search: LogSearch | null): TextTest | null {
   return search === null || search.text === '' ? null : textTest(search)
 }
@@ -49,7 +52,7 @@ function textTest({ text, isPattern, isCaseSensitive }: LogSearch): TextTest {
   return line => line.toLowerCase().includes(lower)
 }
 
-/** RE2's syntax and time: no text makes a pattern run away. */
+/** RE2 prevents catastrophic backtracking. */
 function compiled(pattern: string, isCaseSensitive: boolean): RE2JS {
   try {
     return RE2JS.compile(pattern, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE)
@@ -65,7 +68,7 @@ function compiled(pattern: string, isCaseSensitive: boolean): RE2JS {
   }
 }
 
-/** What is wrong and at which character, counted from 1. */
+/** Describes the error and its 1-based position. */
 function faultOf(pattern: string, error: unknown): string {
   const fault = error as { readonly error?: unknown; readonly input?: unknown }
   const why = typeof fault.error === 'string' ? fault.error : 'syntax error'
@@ -75,7 +78,7 @@ function faultOf(pattern: string, error: unknown): string {
   return at < 0 ? why : `${why} at character ${at + 1} (${part})`
 }
 
-/** The parser names the whole pattern for a bracket that is never closed, or never opened. */
+/** RE2 reports the whole pattern for an unbalanced parenthesis, so find its position here. */
 function unclosed(pattern: string, why: string): string {
   const open: number[] = []
   for (let at = 0; at < pattern.length; at++) {
@@ -96,7 +99,7 @@ function fieldsTest(terms: readonly FieldTerm[]): TextTest {
 }
 
 function fieldTest({ key, how, value }: FieldTerm): TextTest {
-  // A line in which the last part of the name does not stand need not be parsed.
+  // Skip JSON parsing unless the line contains the key's last segment.
   const hint = JSON.stringify(key.slice(key.lastIndexOf('.') + 1)).slice(1)
   const found = (line: string): string | undefined => (line.includes(hint) ? fieldOf(line, key) : undefined)
   switch (how) {

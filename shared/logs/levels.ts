@@ -13,11 +13,11 @@ const words: ReadonlyMap<string, LogLevelName> = new Map<string, LogLevelName>([
   ),
 ])
 
-/** A level tells itself in the beginning of a line, if at all, in characters. */
+/** The number of leading characters to scan for a level. */
 const headLength = 400
-/** How far into a line a bare word may stand. */
+/** The number of leading characters to scan for a bare keyword. */
 const wordsWithin = 120
-/** Of a JSON line so much is looked through. */
+/** The number of characters to scan in a JSON line. */
 const jsonWithin = 16_384
 
 const klog = /^[IWEF]\d{4} \d\d:\d\d:\d\d/
@@ -27,14 +27,14 @@ const bracketed =
   /[[(<|]\s{0,4}(trace|trc|debug|dbg|info|inf|notice|warn|warning|wrn|error|err|fatal|ftl|critical|crit|alert|emerg|panic)\s{0,6}[\])>|:]/i
 const capital =
   /(?:^|[^A-Za-z0-9_./=-])(TRACE|DEBUG|INFO|NOTICE|LOG|WARN|WARNING|ERROR|ERR|SEVERE|FATAL|CRITICAL|PANIC)(?![A-Za-z0-9_./=-])/
-/** At the begin, or behind the date and time that a line begins with. */
+/** Matches a level at the start of the line or after a leading timestamp. */
 const leading =
   /^(?:[\dT:.,/+\-Z \t]{0,40})(trace|debug|info|notice|warn|warning|error|fatal|critical|panic)(?::|\s+-\s|\t)/i
 
 /**
- * How grave a line says that it is: klog's letter, `level=` of logfmt, the level of a JSON line (a word, or
- * the number of bunyan and pino), or a word in brackets, in capitals or in front. Null where it says nothing.
- * @param text without terminal codes; its first 16,384 characters are enough
+ * Detects the level of a klog, logfmt or JSON line, or from a bracketed, uppercase or leading keyword.
+ * Returns null if there is none.
+ * @param text the line without escape sequences; only the first 16,384 characters are needed
  */
 export function levelOf(text: string): LogLevelName | null {
   const first = text.charCodeAt(0)
@@ -47,7 +47,7 @@ export function levelOf(text: string): LogLevelName | null {
   return levelOfWords(head.length > wordsWithin ? head.slice(0, wordsWithin) : head)
 }
 
-/** Of several words the first counts. */
+/** The earliest keyword wins. */
 function levelOfWords(head: string): LogLevelName | null {
   const found = [leading.exec(head), bracketed.exec(head), capital.exec(head)]
   let best: LogLevelName | null = null
@@ -78,7 +78,7 @@ const levelNames = new Set([
   'LEVEL',
 ])
 
-/** Members of members do not count: `{"request":{"level":3}}` says nothing of the line. */
+/** Checks only top-level keys, so `{"request":{"level":3}}` has no level. */
 function levelOfJson(text: string): LogLevelName | null {
   const end = Math.min(text.length, jsonWithin)
   let depth = 0
@@ -98,7 +98,7 @@ function levelOfJson(text: string): LogLevelName | null {
   return null
 }
 
-/** Where the text that begins at `from` ends; -1 for one without an end. */
+/** Returns -1 if the string is unterminated. */
 function closingQuote(text: string, from: number, end: number): number {
   for (let at = text.indexOf('"', from); at >= 0 && at < end; at = text.indexOf('"', at + 1)) {
     let slashes = 0
@@ -123,7 +123,7 @@ function levelOfValue(text: string, from: number): LogLevelName | null {
   return number === undefined ? null : levelOfNumber(Number(number))
 }
 
-/** As bunyan and pino have them; what lies between two is the lower one. */
+/** Maps bunyan and pino numeric levels, rounding down. */
 function levelOfNumber(number: number): LogLevelName | null {
   if (number < 10 || number > 100) return null
   const names = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const

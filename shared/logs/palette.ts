@@ -1,4 +1,4 @@
-/** The sixteen colours as xterm has them; what is shown are the page's own. */
+/** The 16 xterm colors, used only for matching. The renderer displays its own theme colors. */
 const base: readonly (readonly [number, number, number])[] = [
   [0, 0, 0],
   [205, 0, 0],
@@ -18,7 +18,7 @@ const base: readonly (readonly [number, number, number])[] = [
   [255, 255, 255],
 ]
 
-/** The one of the sixteen colours that is nearest to a true colour; parts are 0 to 255. */
+/** Returns the index of the nearest ANSI color. Channels range from 0 to 255. */
 export function nearestColor(red: number, green: number, blue: number): number {
   let best = 0
   let least = Number.POSITIVE_INFINITY
@@ -31,7 +31,7 @@ export function nearestColor(red: number, green: number, blue: number): number {
   return best
 }
 
-/** The same for a colour of the 256: sixteen, a cube of 6 × 6 × 6, and 24 greys. */
+/** Maps a 256-color index (16 base colors, a 6×6×6 cube and 24 grays) to the nearest ANSI color. */
 export function nearestOf256(index: number): number {
   if (index < 16) return index
   if (index >= 232) {

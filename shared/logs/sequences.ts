@@ -1,28 +1,28 @@
-/** A terminal code at some place of a line. */
+/** A parsed escape sequence. */
 export interface Sequence {
-  /** Index behind its last character. */
+  /** The exclusive end index. */
   readonly end: number
-  /** The character that says what a control sequence does; empty for all other codes. */
+  /** The final byte of a CSI sequence; empty for other sequences. */
   readonly final: string
   readonly parameters: string
 }
 
 const csi = 0x9b
-/** DCS, SOS, OSC, PM, APC as single characters; their text ends with ST or, of OSC, with BEL. */
+/** The C1 forms of DCS, SOS, OSC, PM and APC. Strings end with ST, or BEL for OSC. */
 const strings = new Set([0x90, 0x98, 0x9d, 0x9e, 0x9f])
-/** The same behind an escape: P X ] ^ _ */
+/** The 7-bit forms: ESC followed by P, X, ], ^ or _. */
 const escapedStrings = new Set([0x50, 0x58, 0x5d, 0x5e, 0x5f])
 const esc = 0x1b
 
 /**
- * The terminal codes of a text, each looked up behind the one before. Source of the grammar: ECMA-48, and
- * xterm's ctlseqs. One that has no end takes nothing but its introducer, so that no text is hidden by
- * it; where `isCut`, the line went on and the rest is the code's. All together linear in the text.
+ * Parses escape sequences left to right in linear time, following ECMA-48 and xterm's ctlseqs. An
+ * unterminated string consumes only its introducer, so it cannot hide text. If the line is truncated, it
+ * consumes the rest instead.
  */
 export class Sequences {
   readonly #text: string
   readonly #isCut: boolean
-  /** Where the first end of a string at or behind the last one looked for is; the length for none. */
+  /** The cached index of the next string terminator, or the text length if there is none. */
   #stringEnd = 0
 
   constructor(text: string, isCut: boolean) {
@@ -30,7 +30,7 @@ export class Sequences {
     this.#isCut = isCut
   }
 
-  /** @param at holds ESC or a C1 control; never before that of an earlier call */
+  /** @param index the position of ESC or a C1 control; must not decrease between calls */
   at(at: number): Sequence {
     const first = this.#text.charCodeAt(at)
     if (first === csi) return controlSequence(this.#text, at + 1)
@@ -42,7 +42,7 @@ export class Sequences {
     return plainEscape(this.#text, at + 1)
   }
 
-  /** A text up to BEL, ST or `ESC \`. */
+  /** Skips a control string terminated by BEL, ST or `ESC \`. */
   #string(from: number): Sequence {
     const text = this.#text
     if (this.#stringEnd < from) this.#stringEnd = stringEnd(text, from)

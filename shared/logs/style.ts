@@ -1,7 +1,7 @@
 import type { LogSpan } from '#shared/ipc/index.ts'
 import { nearestColor, nearestOf256 } from './palette.ts'
 
-/** How characters look from some place on; null for a colour that is not set. */
+/** The current SGR text attributes. A null color means the default. */
 export interface Style {
   readonly color: number | null
   readonly background: number | null
@@ -22,10 +22,10 @@ export const plainStyle: Style = {
   isInverse: false,
 }
 
-/** More parameters than any program sends in one sequence. */
+/** Well above what real programs send in one sequence. */
 const mostParameters = 100
 
-/** The style after `CSI … m`. @param parameters text between the bracket and the `m` */
+/** Applies a `CSI … m` sequence. `parameters` is the text between the bracket and the `m`. */
 export function styleAfter(style: Style, parameters: string): Style {
   const codes = parameters.split(';', mostParameters)
   let next = style
@@ -81,18 +81,18 @@ function plainCode(style: Style, code: number, part: string | undefined): Style 
 
 interface Taken {
   readonly color: number | null
-  /** Codes that belong to the colour. */
+  /** The number of parameters consumed. */
   readonly length: number
 }
 
-/** `38;5;N` and `38;2;R;G;B`: what follows the 38. */
+/** Parses the parameters after 38 in `38;5;N` or `38;2;R;G;B`. */
 function fromCodes(codes: readonly string[]): Taken {
   if (codes[0] === '5') return { color: indexed(codes[1]), length: 2 }
   if (codes[0] === '2') return { color: mixed(codes.slice(1, 4)), length: 4 }
   return { color: null, length: 0 }
 }
 
-/** `38:5:N` and `38:2:SPACE:R:G:B`, where old programs leave the colour space out. */
+/** Parses `38:5:N` or `38:2:SPACE:R:G:B`. Older programs omit the color space. */
 function fromParts(parts: readonly string[]): Taken {
   if (parts[0] === '5') return { color: indexed(parts[1]), length: 0 }
   if (parts[0] === '2') return { color: mixed(parts.slice(parts.length > 4 ? 2 : 1).slice(0, 3)), length: 0 }
@@ -111,7 +111,7 @@ function mixed(texts: readonly string[]): number | null {
   return isColor ? nearestColor(red, green, blue) : null
 }
 
-/** A stretch of text in a style. Inverse without colours is the terminal's black on white. */
+/** Inverse video with default colors renders as black on white. */
 export function spanOf(length: number, style: Style): LogSpan {
   const { color, background, isBold, isDim, isItalic, isUnderlined, isInverse } = style
   const front = isInverse ? (background ?? 0) : color

@@ -1,6 +1,6 @@
 import type { TextEdit } from './problems.ts'
 
-/** The text with the replacements made, in whatever order they come; those at one place in the order of the text. */
+/** Applies edits given in any order. Edits at the same offset are applied in document order. */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const isDescending = edits.every((edit, index) => index === 0 || edit.from <= (edits[index - 1]?.from ?? 0))
   const ordered = isDescending ? [...edits].reverse() : [...edits]

@@ -2,7 +2,7 @@ import { doubleQuoted, yamlKey, yamlLines } from '#shared/diff/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import type { Addition, ChangingPart, EditOwner, PlacedItem } from './parts.ts'
 
-/** Fields or items on lines of their own. */
+/** Edits the entries of a block-style mapping or list. */
 export class BlockEntries {
   readonly #owner: EditOwner
   readonly #column: number
@@ -12,7 +12,7 @@ export class BlockEntries {
     this.#column = column
   }
 
-  /** At least one part is kept. */
+  /** Requires at least one entry to be kept. */
   write(parts: readonly ChangingPart[], first: readonly Addition[]): void {
     const { lines } = this.#owner
     const begin = parts.find(part => part.isKept)
@@ -47,7 +47,7 @@ export class BlockEntries {
     this.#removeInline(parts, index)
   }
 
-  /** The first field of an item stands behind its dash: the next one takes its place there. */
+  /** Removes a field that shares a line with its item's dash, moving the next field up. */
   #removeInline(parts: readonly ChangingPart[], index: number): void {
     const { lines, text } = this.#owner
     const part = parts[index]
@@ -63,7 +63,7 @@ export class BlockEntries {
     this.#owner.push(part.from - blanks, stop, '')
   }
 
-  /** The items in another order, each with the comments above it. */
+  /** Reorders items along with their leading comments. */
   rearrange(
     items: readonly { readonly from: number; readonly to: number }[],
     wanted: readonly PlacedItem[],
@@ -85,7 +85,7 @@ export class BlockEntries {
     this.#owner.push(first.from, lines.endOf(last.to), pieces.join(lineEnd).slice(indent.length))
   }
 
-  /** Lines of new parts, the first without its indentation. */
+  /** Formats new entries. The first line is not indented. */
   #text(added: readonly Addition[]): string {
     const written = added.flatMap(linesOf)
     const indent = this.#owner.lineEnd + ' '.repeat(this.#column)
@@ -95,7 +95,7 @@ export class BlockEntries {
   }
 }
 
-/** A text that ends in empty lines stands in quotes: as a block it would take those behind it in. */
+/** Quotes strings that end in blank lines, since a block scalar would absorb those that follow. */
 function linesOf({ name, value }: Addition): readonly string[] {
   if (typeof value === 'string' && value.endsWith('\n\n'))
     return [`${name === null ? '-' : `${yamlKey(name)}:`} ${doubleQuoted(value)}`]

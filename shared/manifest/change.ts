@@ -12,14 +12,14 @@ import { Replacing } from './replacing.ts'
 import { scalarText } from './scalarText.ts'
 import type { ListNode, MapNode, ScalarNode, TreeDocument, TreeNode } from './tree.ts'
 
-/** Makes the edits of one change: walks the text and the comparison side by side. */
+/** Computes text edits by walking the syntax tree and the diff together. */
 export class TextChange implements EditOwner {
   readonly text: string
   readonly lines: LineIndex
   readonly lineEnd: string
   readonly #tree: TreeDocument
   readonly #replacing: Replacing
-  /** Values that anchored nodes have after the change: what their aliases will read. */
+  /** The new values of anchored nodes, which their aliases will resolve to. */
   readonly #anchored = new Map<TreeNode, unknown>()
   readonly #hasAliases: boolean
   #edits: TextEdit[] = []
@@ -33,7 +33,7 @@ export class TextChange implements EditOwner {
     this.#hasAliases = hasAlias(tree.root)
   }
 
-  /** In the order of the text. */
+  /** Returns the edits in document order. */
   edits(before: unknown, after: unknown, shape: Shape): readonly TextEdit[] {
     const { root, from } = this.#tree
     const slot: Slot = { node: root, behind: root?.from ?? from, column: -1, isFlow: false, isItem: false }
@@ -42,7 +42,7 @@ export class TextChange implements EditOwner {
   }
 
   push(from: number, to: number, insert: string): void {
-    // A block of lines keeps its last line end only where one stands.
+    // A block scalar at the end of the file needs a line break to keep its trailing newline.
     const isAtEnd = to === this.text.length && !this.text.endsWith('\n') && /[|>][-+]?\r?\n/.test(insert)
     const edit = trimmed(this.text, { from, to, insert: isAtEnd ? insert + this.lineEnd : insert })
     if (edit.from !== edit.to || edit.insert !== '') this.#edits.push(edit)
@@ -71,7 +71,7 @@ export class TextChange implements EditOwner {
     else this.#replacing.replace(slot, after)
   }
 
-  /** An alias stays while its anchor has the value that is wanted here. */
+  /** Keeps an alias if its anchor has the desired value. */
   #changeAlias(slot: Slot, target: TreeNode | null, after: unknown): void {
     const isKept = target !== null && this.#anchored.has(target)
     if (!isKept || compare(this.#anchored.get(target), after).type !== 'same')
@@ -187,12 +187,12 @@ function hasAlias(node: TreeNode | null): boolean {
   return parts.some(({ value }) => hasAlias(value))
 }
 
-/** Sorting is stable: edits at one place stay in the order in which they were made. */
+/** The sort is stable, so edits at the same offset keep their creation order. */
 function inOrder(edits: TextEdit[]): readonly TextEdit[] {
   return edits.sort((a, b) => a.from - b.from)
 }
 
-/** Without what it has in common with what it replaces, at both ends. */
+/** Trims the prefix and suffix that an edit shares with the text it replaces. */
 function trimmed(text: string, { from, to, insert }: TextEdit): TextEdit {
   const shorter = Math.min(to - from, insert.length)
   let start = 0
@@ -202,7 +202,7 @@ function trimmed(text: string, { from, to, insert }: TextEdit): TextEdit {
   return { from: from + start, to: to - end, insert: insert.slice(start, insert.length - end) }
 }
 
-/** Edits that touch each other as one, so that their order is in no doubt. */
+/** Merges adjacent edits so that their order is unambiguous. */
 function joined(edits: readonly TextEdit[]): readonly TextEdit[] {
   const result: TextEdit[] = []
   for (const edit of edits) {

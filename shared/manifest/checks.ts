@@ -129,7 +129,7 @@ function quotes(node: ScalarNode) {
   }
 }
 
-/** A document whose root is an object: what it says it is, its labels and its annotations. */
+/** Validates an object's apiVersion, kind, name, namespace, labels and annotations. */
 export function checkObject(root: MapNode, problems: ProblemList): void {
   const head = { from: root.from, to: root.from + 1 }
   for (const name of ['apiVersion', 'kind'] as const) {
@@ -159,7 +159,7 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
   checkMetadata(root, isBuiltIn ? 'error' : 'warning', problems, true)
 }
 
-/** Goes through everything that may hold metadata: the object and the templates in it. */
+/** Recursively checks metadata, including that of embedded templates. */
 function checkMetadata(
   node: MapNode,
   severity: 'error' | 'warning',

@@ -14,7 +14,7 @@ const folder = path.join(shared, 'corpus')
 const isThere = existsSync(folder)
 if (!isThere) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARED to its parent`)
 
-/** Larger ones have a test of their own. */
+/** Larger files are tested separately. */
 const mostCharacters = 100_000
 
 const files = !isThere
@@ -29,7 +29,7 @@ const files = !isThere
       }))
 const usual = files.filter(({ text }) => text.length < mostCharacters)
 
-/** The same numbers for the same seed (mulberry32), from 0 to 1. */
+/** Mulberry32, a small seeded PRNG. */
 function seeded(seed: number): () => number {
   let state = seed
   return () => {
@@ -221,7 +221,7 @@ function change(owner: Owner, key: string | number, kind: string, value: unknown
   }
 }
 
-/** A label without a value is read as an empty text. */
+/** Treats `''` and null as equal, since a null label parses as an empty string. */
 function withoutEmptyTexts(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutEmptyTexts)
   if (!isMapping(value)) return value === '' ? null : value

@@ -6,7 +6,7 @@ import { rangeOf } from './place.ts'
 
 type Changed = Record<string, unknown> & { [name: string]: never }
 
-/** The text after a change of its first document. */
+/** Applies `change` to the first document and returns the edited text. */
 function changed(text: string, change: (value: never) => unknown): string {
   const value = structuredClone(parseManifest(text).documents[0]?.value)
   const replaced = change(value as never)
@@ -26,7 +26,7 @@ const set =
   }
 
 it.each([
-  // What was written stays as it was spelled.
+  // Formatting is preserved.
   ['a: 1 # why\nb: "no"\n', 'a', 2, 'a: 2 # why\nb: "no"\n'],
   ["a: 'x'\nb: 0644\n", 'a', 'no', "a: 'no'\nb: 0644\n"],
   ['a: x\n', 'a', 'no', 'a: "no"\n'],
@@ -46,7 +46,7 @@ it.each([
   ['a: # c\n  b: 1 # d\ne: 2\n', 'a', 5, 'a: 5 # c\ne: 2\n'],
   ['a: x # c\nb: 1\n', 'a', 'one\ntwo\n', 'a: | # c\n  one\n  two\nb: 1\n'],
   ['a:\nb: 1\n', 'a', 'x', 'a: x\nb: 1\n'],
-  // Fields come and go.
+  // Adding and removing fields.
   ['a: 1\n# about b\nb: 2\n', 'b', undefined, 'a: 1\n# about b\n'],
   ['a: 1\nb:\n  c: 2\n  # of b\nd: 3\n', 'b', undefined, 'a: 1\nd: 3\n'],
   ['a: 1', 'b', 2, 'a: 1\nb: 2'],
@@ -58,7 +58,7 @@ it.each([
   ['{\n  "a": 1,\n  "b": 2\n}\n', 'c', 'x', '{\n  "a": 1,\n  "b": 2,\n  "c": "x"\n}\n'],
   ['{\n  a: 1, # one\n  b: 2,\n}\n', 'c', [1], '{\n  a: 1, # one\n  b: 2,\n  c: [1],\n}\n'],
   ['{\n  a: 1, # one\n  b: 2,\n}\n', 'a', undefined, '{\n  b: 2,\n}\n'],
-  // Items.
+  // List items.
   ['- name: a\n  v: 1\n- name: b\n', '0.name', undefined, '- v: 1\n- name: b\n'],
   ['- name: a\n  # of v\n  v: 1\n', '0.name', undefined, '-\n  # of v\n  v: 1\n'],
   [
@@ -87,7 +87,7 @@ it.each([
     undefined,
     'a: &x {k: 1, l: 2}\nb:\n  k: 1\n  m: 3\n',
   ],
-  // Line ends.
+  // Line endings.
   ['a: 1\r\nb: |\r\n  x\r\n', 'b', 'x\ny\n', 'a: 1\r\nb: |\r\n  x\r\n  y\r\n'],
   ['a: 1\r\n', 'c', 2, 'a: 1\r\nc: 2\r\n'],
 ] as const)('%j with %s = %j', (text, path, to, expected) => {

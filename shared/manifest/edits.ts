@@ -7,10 +7,9 @@ import { type ReadText, readText } from './parse.ts'
 import type { TextEdit } from './problems.ts'
 
 /**
- * Replacements that make a document's value `after`, from the end of the text to its start. Lines
- * whose values stay are not touched: comments, order, anchors, quotes, spelling and line ends.
- * `shape` tells which items of lists belong together.
- * @throws AppError `invalid` where the document cannot be read or the change has no form in its text
+ * Returns the edits, last first, that change a document's value to `after`. Unchanged lines keep their
+ * comments, order, anchors and formatting. `shape` determines how list items pair.
+ * @throws AppError `invalid` if the document is invalid or the change cannot be made in place
  */
 export function editsFor(
   text: string,

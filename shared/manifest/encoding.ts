@@ -1,7 +1,5 @@
-/** How a file holds its text. */
 export interface FileEncoding {
   readonly charset: 'utf-8' | 'utf-16le' | 'utf-16be'
-  /** A byte order mark stands at its beginning. */
   readonly hasMark: boolean
 }
 
@@ -10,9 +8,8 @@ export const plainUtf8: FileEncoding = { charset: 'utf-8', hasMark: false }
 const mark = 0xfeff
 
 /**
- * The text of a file without its byte order mark, and how to write it back. UTF-16 is told by its
- * mark, else by where the zero bytes of the first letters are. Bytes that are no text of the
- * encoding become a lone surrogate, which no text holds and `parseManifest` refuses at its place.
+ * Decodes a file, stripping any BOM. UTF-16 is detected by its BOM or leading zero bytes. Invalid bytes
+ * become a lone surrogate so that `parseManifest` can report their position.
  */
 export function decodeText(bytes: Uint8Array): { readonly text: string; readonly encoding: FileEncoding } {
   const encoding = encodingOf(bytes)
@@ -21,7 +18,7 @@ export function decodeText(bytes: Uint8Array): { readonly text: string; readonly
   return { text: text.charCodeAt(0) === mark ? text.slice(1) : text, encoding }
 }
 
-/** The bytes of a text in the form that `decodeText` found. */
+/** The inverse of `decodeText`. */
 export function encodeText(text: string, encoding: FileEncoding): Uint8Array {
   const whole = encoding.hasMark ? `\ufeff${text}` : text
   if (encoding.charset === 'utf-8') return new TextEncoder().encode(whole)
@@ -53,10 +50,10 @@ function textOfUtf8(bytes: Uint8Array): string {
   }
 }
 
-/** Units a call of `String.fromCharCode` takes at once. */
+/** The number of code units per `String.fromCharCode` call. */
 const slice = 8192
 
-// No decoder: a lone surrogate has to survive, or the file would not be written back as it was.
+// Avoids TextDecoder, which replaces lone surrogates and would break round-tripping.
 function textOfUnits(bytes: Uint8Array, isLittle: boolean): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const length = bytes.length >> 1

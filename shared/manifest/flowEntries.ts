@@ -3,7 +3,7 @@ import { flowEntry, flowText } from './flowText.ts'
 import type { Addition, ChangingPart, EditOwner, PlacedItem } from './parts.ts'
 import type { ListNode, MapNode } from './tree.ts'
 
-/** Fields or items between braces or brackets. */
+/** Edits the entries of a flow-style mapping or list. */
 export class FlowEntries {
   readonly #owner: EditOwner
   readonly #node: MapNode | ListNode
@@ -15,7 +15,7 @@ export class FlowEntries {
     this.#hasQuotedKeys = hasQuotedKeys
   }
 
-  /** At least one part is kept. */
+  /** Requires at least one entry to be kept. */
   write(parts: readonly ChangingPart[], first: readonly Addition[]): void {
     const begin = parts.find(part => part.isKept)
     if (first.length > 0 && begin !== undefined) {
@@ -35,7 +35,7 @@ export class FlowEntries {
     if (lastKept < parts.length - 1) this.#replaceTail(parts, lastKept)
   }
 
-  /** The parts behind the last that stays go; what is new takes their place. */
+  /** Replaces everything after the last kept entry with its additions. */
   #replaceTail(parts: readonly ChangingPart[], lastKept: number): void {
     const { text, lines } = this.#owner
     const kept = parts[lastKept]
@@ -45,7 +45,7 @@ export class FlowEntries {
     const rest = text.slice(kept.to, Math.min(lines.endOf(kept.to), end.to))
     const comment = /^\s*,(\s*#.*)$/.exec(rest)?.[1] ?? ''
     const added = kept.added.map(one => separator + this.#text(one)).join(',')
-    // Behind a comment nothing more fits on the line.
+    // A comment runs to the end of the line, so start a new one.
     const gap = comment !== '' && !separator.includes('\n') ? this.#owner.lineEnd : ''
     this.#owner.push(kept.to, end.to, added === '' ? comment : `,${comment}${gap}${added}`)
   }
@@ -85,7 +85,7 @@ export class FlowEntries {
     this.#owner.push(this.#node.start, this.#node.to, `[${pieces.join(', ')}]`)
   }
 
-  /** What stands between two parts: a blank, or a line end and the indentation of the part. */
+  /** The separator is a space, or a line break plus the entry's indentation. */
   #layoutOf(from: number): { readonly separator: string; readonly isOwnLine: boolean } {
     const { text, lines, lineEnd } = this.#owner
     const lead = text.slice(lines.startOf(from), from)

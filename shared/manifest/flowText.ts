@@ -1,7 +1,7 @@
 import { doubleQuoted, maxImplicitKeyLength, yamlKey, yamlScalar } from '#shared/diff/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
-/** A value in flow style on one line; texts always in double quotes, so that JSON stays JSON. */
+/** Formats a value in single-line flow style. Strings are double-quoted so JSON stays valid. */
 export function flowText(value: unknown, hasQuotedKeys: boolean): string {
   if (Array.isArray(value)) return `[${value.map(item => flowText(item, hasQuotedKeys)).join(', ')}]`
   if (!isMapping(value)) return typeof value === 'string' ? doubleQuoted(value) : yamlScalar(value)

@@ -1,9 +1,9 @@
 /** Size limits for manifest input. They bound memory use; docs/manifests.md lists them for users. */
 export const manifestLimits = {
   files: 2000,
-  /** All files together. */
+  /** The total across all files. */
   bytes: 15_000_000,
-  /** One text, also after alias expansion. Leaves room for the separators between joined files. */
+  /** Per input, before and after alias expansion. Allows for separators between joined files. */
   characters: 16_000_000,
   /** Keys, scalars and collections, also after alias expansion. */
   nodes: 600_000,
@@ -25,7 +25,7 @@ export class LimitError extends Error {
   }
 }
 
-/** Counts what has been read so far. */
+/** Tracks parsed content against `manifestLimits`. */
 export class Budget {
   nodes = 0
   #characters = 0

@@ -10,7 +10,7 @@ export interface LineGap {
   readonly lines: number
 }
 
-/** Lines of a text: `\n` and `\r\n` end one. Made once for a text, it answers in logarithmic time. */
+/** Maps offsets to lines in logarithmic time. Supports `\n` and `\r\n`. */
 export class LineIndex {
   readonly #text: string
   readonly #firstLine: number
@@ -33,7 +33,7 @@ export class LineIndex {
     return starts
   }
 
-  /** Line and column, both from 1; the column counts UTF-16 units. */
+  /** Returns the 1-based line and column. Columns count UTF-16 code units. */
   at(offset: number): { readonly line: number; readonly column: number } {
     const index = this.#indexOf(offset)
     const line = index + this.#firstLine
@@ -43,27 +43,23 @@ export class LineIndex {
     }
   }
 
-  /** Where the line of an offset begins. */
   startOf(offset: number): number {
     return this.#starts[this.#indexOf(offset)] ?? 0
   }
 
-  /** Where the line of an offset ends, before what ends it. */
+  /** Excludes the line terminator. */
   endOf(offset: number): number {
     const next = this.#starts[this.#indexOf(offset) + 1]
     if (next === undefined) return this.#text.length
     return this.#text[next - 2] === '\r' ? next - 2 : next - 1
   }
 
-  /** Where the next line begins; the text's end for the last. */
+  /** Returns the text length on the last line. */
   nextOf(offset: number): number {
     return this.#starts[this.#indexOf(offset) + 1] ?? this.#text.length
   }
 
-  /**
-   * Where the last line ends that belongs to what ends at an offset and begins at a column: comments
-   * that are indented further follow it.
-   */
+  /** Like `lineEnd`, but includes any following comment lines indented past `column`. */
   endOfOwn(offset: number, column: number): number {
     let end = this.endOf(offset)
     for (let next = this.nextOf(offset); next < this.#text.length; next = this.nextOf(next)) {

@@ -4,17 +4,17 @@ import type { Additions } from './mapParts.ts'
 import type { Addition } from './parts.ts'
 
 export interface TextPair {
-  /** Index in the text, null for what is new. */
+  /** The old index; null for an added item. */
   readonly from: number | null
-  /** Index in the wanted list, null for what goes. */
+  /** The new index; null for a removed item. */
   readonly to: number | null
-  /** Undefined where the two were paired here, not by the comparison. */
+  /** Undefined if the items were paired by similarity rather than by the diff. */
   readonly node?: DiffNode
 }
 
 /**
- * The items of a list for an edit of its text: where one goes and a like one comes at the same
- * place (its name was changed), they are one item, so that its other lines stay.
+ * Pairs a removed item with a similar added one at the same position, so that renaming an item preserves its
+ * other lines.
  */
 function textPairs(
   items: readonly DiffItem[],
@@ -49,7 +49,10 @@ function textPairs(
   return pairs
 }
 
-/** Single values always are; mappings are where at least half of their fields are the same, or have the same names. */
+/**
+ * Mappings are similar if they have the same keys or half their fields are equal. Other values are similar if
+ * both are lists or both are scalars.
+ */
 function isLike(before: unknown, after: unknown): boolean {
   if (!isMapping(before) || !isMapping(after))
     return Array.isArray(before) === Array.isArray(after) && isMapping(before) === isMapping(after)
@@ -61,7 +64,6 @@ function isLike(before: unknown, after: unknown): boolean {
   return same * 2 >= Math.max(names.length, others.length)
 }
 
-/** The pairs of two lists that were compared, or of two equal ones. */
 export function listPairs(
   diff: DiffNode,
   before: readonly unknown[],
@@ -71,7 +73,7 @@ export function listPairs(
   return before.length === after.length ? before.map((_, index) => ({ from: index, to: index })) : []
 }
 
-/** Where new items go: behind the item that they follow. */
+/** Groups added items by the existing item they follow. */
 export function additionsOfList(pairs: readonly TextPair[], after: readonly unknown[]): Additions<number> {
   const first: Addition[] = []
   const behind = new Map<number, Addition[]>()

@@ -1,14 +1,14 @@
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
-/** An object of a text and where it stands in it. */
+/** An object and its location in a manifest. */
 export interface ManifestObject {
   readonly document: number
-  /** In its document: empty, or the way through Lists. */
+  /** Empty, or the path to a List item. */
   readonly path: readonly (string | number)[]
   readonly object: KubeObject
 }
 
-/** The objects of the documents, those in Lists (`kind: List`, `PodList` …) one by one. Each has metadata. */
+/** Flattens Lists, such as `List` or `PodList`, into objects. Missing metadata becomes `{}`. */
 export function expandLists(
   documents: readonly { readonly index: number; readonly object: KubeObject | null }[],
 ): readonly ManifestObject[] {

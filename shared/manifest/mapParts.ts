@@ -3,17 +3,16 @@ import { type Fields, isMapping } from '#shared/kube/index.ts'
 import type { Addition } from './parts.ts'
 import type { MapEntry, MapNode, TreeNode } from './tree.ts'
 
-/** What becomes of the fields of a mapping. */
 export interface FieldStates {
   readonly isKept: (entry: MapEntry) => boolean
-  /** The text gives the field already, itself or by a merge. */
+  /** Whether the text already defines the field, directly or through a merge key. */
   readonly isThere: (name: string) => boolean
 }
 
 /**
- * Which entries stay where `after` is wanted. Merges stay while everything that they give is
- * wanted, with their value or another behind them; else their fields are written out.
- * @param anchored values that anchors have after the change
+ * Determines which entries to keep. Merge keys are kept only if `after` has every merged field, either
+ * unchanged or overridable by a later entry. Otherwise their fields are inlined.
+ * @param anchored the values of anchors after the change
  */
 export function fieldStates(
   node: MapNode,
@@ -58,12 +57,12 @@ function isSame(a: unknown, b: unknown): boolean {
 }
 
 export interface Additions<Place> {
-  /** Before the first part that stays. */
+  /** Entries to insert before the first kept entry. */
   readonly first: readonly Addition[]
   readonly behind: ReadonlyMap<Place, readonly Addition[]>
 }
 
-/** Where new fields go: behind the field that they follow in the wanted value; behind merges always. */
+/** Positions each new field after its predecessor in `after`, or last if a merge key is kept. */
 export function additionsOfMap(
   node: MapNode,
   after: Fields,

@@ -1,4 +1,4 @@
-/** Whether two names differ by letter case, or by one letter put in, left out, changed or swapped. */
+/** Whether two names differ only in case or by one insertion, deletion, substitution or swap. */
 export function isNear(one: string, other: string): boolean {
   if (one === other || Math.abs(one.length - other.length) > 1 || other.length < 3) return false
   if (one.toLowerCase() === other.toLowerCase()) return true

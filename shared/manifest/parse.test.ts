@@ -6,7 +6,6 @@ import { expandLists } from './lists.ts'
 import { parseManifest } from './parse.ts'
 import type { ManifestProblem } from './problems.ts'
 
-/** Field 9 of the reports: as PowerShell, Windows editors and old tools write it. */
 const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
 
 const firstValue = (text: string): unknown => parseManifest(text).documents[0]?.value
@@ -15,7 +14,7 @@ const told = (text: string): readonly Pick<ManifestProblem, 'severity' | 'line' 
     ({ message }) => !/^The field (apiVersion|kind) is missing/.test(message),
   )
 
-/** Expected values are what sigs.k8s.io/yaml 1.6 makes of the same text. */
+/** Expected values come from sigs.k8s.io/yaml 1.6. */
 it.each([
   ['a: yes', '{"a":true}'],
   ['a: "no"', '{"a":"no"}'],

@@ -2,50 +2,49 @@ import type { LineIndex } from './lines.ts'
 import type { TextEdit } from './problems.ts'
 import type { TreeNode } from './tree.ts'
 
-/** Where a value stands: behind a colon or a dash, or alone. */
+/** The location of a value: after a colon or dash, or at the document root. */
 export interface Slot {
   readonly node: TreeNode | null
-  /** Behind the colon, the dash or what stands before. */
+  /** The offset just after the colon or dash. */
   readonly behind: number
-  /** Of the key or the dash; -1 for the root. */
+  /** The column of the key or dash; -1 for the root. */
   readonly column: number
   readonly isFlow: boolean
   readonly isItem: boolean
 }
 
-/** One part of a mapping or list: what it is named, where it stands, and what becomes of it. */
+/** The source range of a mapping entry or list item, and its planned changes. */
 export interface Part {
   readonly from: number
   readonly to: number
   readonly isKept: boolean
-  /** What is new behind it, in its order. */
+  /** Entries to insert after this one. */
   readonly added: readonly Addition[]
 }
 
 export interface Addition {
-  /** Null for an item of a list. */
+  /** Null for a list item. */
   readonly name: string | null
   readonly value: unknown
 }
 
-/** A part whose value may change. */
+/** `change` emits the edits for the entry's value. */
 export type ChangingPart = Part & { readonly change: () => void }
 
-/** An item of a list in its new order. */
 export interface PlacedItem {
-  /** Its index in the text, null where it is new. */
+  /** The old index; null for an added item. */
   readonly from: number | null
   readonly value: unknown
   readonly change: () => void
 }
 
-/** Where edits go. */
+/** Collects edits to a text. */
 export interface EditOwner {
   readonly text: string
   readonly lines: LineIndex
-  /** What ends a line of the text. */
+  /** The text's line terminator. */
   readonly lineEnd: string
   push(from: number, to: number, insert: string): void
-  /** Edits that a part of the work makes, apart from the others. */
+  /** Runs `action` and returns its edits instead of recording them. */
   collected(work: () => void): readonly TextEdit[]
 }

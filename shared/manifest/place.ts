@@ -4,17 +4,17 @@ import { findChild, nearestNode, type TreeNode } from './tree.ts'
 export type ManifestPath = readonly (string | number)[]
 
 export interface PathRange {
-  /** Of the whole entry: from the key, or from the dash of an item. UTF-16 offsets. */
+  /** UTF-16 offsets of the whole entry, starting at its key or dash. */
   readonly from: number
   readonly to: number
-  /** Of the value; empty where nothing is written. */
+  /** The start of the value; equal to `to` if the value is empty. */
   readonly valueFrom: number
-  /** Of `from`, from 1. */
+  /** The 1-based position of `from`. */
   readonly line: number
   readonly column: number
 }
 
-/** Where a path of field names and indices stands in a document; null where it is not in the text. */
+/** Returns null if the path does not exist in the document. */
 export function rangeOf(text: string, document: number, path: ManifestPath): PathRange | null {
   const { trees, lines } = readText(text)
   let node: TreeNode | null = trees[document]?.root ?? null

@@ -1,35 +1,34 @@
 import type { LineIndex } from './lines.ts'
 
 export interface TextEdit {
-  /** UTF-16 offsets in the text as it is before any edit. */
+  /** UTF-16 offsets into the original text. */
   readonly from: number
   readonly to: number
   readonly insert: string
 }
 
 export interface ManifestProblem {
-  /** `error`: it cannot be sent so; `warning`: it will probably not do what is meant; `note`: good to know. */
+  /** An `error` blocks sending, a `warning` is a likely mistake, and a `note` is informational. */
   readonly severity: 'error' | 'warning' | 'note'
   readonly message: string
   /** UTF-16 offsets. */
   readonly from: number
   readonly to: number
-  /** From 1. */
+  /** 1-based. */
   readonly line: number
   readonly column: number
   /** Index of the document. */
   readonly document: number
-  /** What would mend it. */
+  /** A quick fix. */
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
 
-/** Problems of one text that are told; more help nobody. */
 export const mostProblems = 200
 
-/** UTF-16 units of one message: names in it come from the text. */
+/** Messages are truncated because they can quote arbitrarily long input. */
 const longestMessage = 500
 
-/** Collects problems of a text in their order, up to a bound. */
+/** Collects a bounded number of problems. */
 export class ProblemList {
   readonly #found: ManifestProblem[] = []
   readonly #lines: LineIndex
@@ -56,7 +55,7 @@ export class ProblemList {
     this.#found.push({ severity, message: words, ...place, ...(fix === undefined ? {} : { fix }) })
   }
 
-  /** By place, the graver first where several stand at one. */
+  /** Returns the problems sorted by position, then severity. */
   all(): readonly ManifestProblem[] {
     const grade = { error: 0, warning: 1, note: 2 }
     return this.#found.sort((a, b) => a.from - b.from || grade[a.severity] - grade[b.severity])

@@ -3,7 +3,7 @@ import { flowText } from './flowText.ts'
 import type { EditOwner, Slot } from './parts.ts'
 import type { TreeDocument, TreeNode } from './tree.ts'
 
-/** Puts whole values in the place of others, whatever both are. */
+/** Replaces an entire YAML value, regardless of its old or new type. */
 export class Replacing {
   readonly #owner: EditOwner
   readonly #tree: TreeDocument
@@ -36,7 +36,7 @@ export class Replacing {
       this.#owner.push(behind, behind, header)
       this.#owner.push(lineStop, lineStop, rest)
     } else if (node.from > lineStop) {
-      // The old value begins on a line of its own: what stands behind the key stays.
+      // The old value starts on its own line, so preserve the rest of the key's line.
       this.#owner.push(behind, behind, header)
       this.#owner.push(lineStop, stop, rest)
     } else if (isBlock(node)) this.#owner.push(behind, stop, header + rest)
@@ -46,19 +46,19 @@ export class Replacing {
     }
   }
 
-  /** A block of lines would take comments and empty lines behind it in. */
+  /** A block scalar would absorb any indented comments or blank lines that follow it. */
   #holdsBlock(after: unknown, stop: number, column: number): boolean {
     if (typeof after !== 'string' || !after.includes('\n')) return true
     return !after.endsWith('\n\n') && this.#owner.lines.endOfOwn(stop, column) === stop
   }
 
-  /** What follows the colon or the dash on its line, and the lines after it. */
+  /** Returns the text after the colon or dash, and the remaining lines. */
   #written(after: unknown, column: number, isItem: boolean, lead: string): readonly [string, string] {
     const lines = yamlLines(isItem ? [after] : { k: after }).map(line => line.text)
     const [first = '', ...others] = lines
     const isCollection = typeof after === 'object' && after !== null && Object.keys(after).length > 0
     const head = first.slice(isItem ? 1 : 2)
-    // An anchor before a first field would be the field's own.
+    // An anchor on the same line as the first field would attach to that field's key.
     const isSplit = isItem && isCollection && lead !== ''
     const indent = ' '.repeat(column)
     const below = isSplit ? [` ${head}`, ...others] : others

@@ -6,16 +6,15 @@ import type { ScalarNode } from './tree.ts'
 
 export interface ScalarPlace {
   readonly isFlow: boolean
-  /** Of the key or the dash that it belongs to; -1 at the root. */
+  /** The column of the parent key or dash; -1 at the root. */
   readonly column: number
-  /** What ends a line of the text. */
+  /** The document's line terminator. */
   readonly lineEnd: string
 }
 
 /**
- * What stands in the text for a scalar instead of another: in its style where that can hold the
- * value, else in the nearest that can. A number keeps its base.
- * @param source the scalar as it is written, without anchor and tag
+ * Formats a replacement scalar, preserving the original style and numeric base if possible.
+ * @param source the original scalar's text, without its anchor and tag
  */
 export function scalarText(node: ScalarNode, source: string, after: unknown, place: ScalarPlace): string {
   if (typeof after !== 'string') return numberText(source, node.value, after) ?? yamlScalar(after)
@@ -31,7 +30,7 @@ function* candidates(
   place: ScalarPlace,
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
-  // A block that ends in empty lines would take those behind it in: only one that did so goes on.
+  // A block ending in blank lines would absorb those after it, so allow it only if it already did.
   const canBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
   if (node.style === 'literal' && canBlock) yield literalLike(source, after, place)
   else if (
@@ -48,7 +47,7 @@ function* candidates(
   if (!quotedString(after) && (!place.isFlow || (isText && !/[,[\]{}]/.test(after)))) yield after
 }
 
-/** A literal block as the one that is there: its indentation, what its header says beside. */
+/** Formats a literal block with the existing block's indentation and header. */
 function literalLike(source: string, after: string, place: ScalarPlace): string | null {
   const match = /^[|>]([-+]?)([1-9]?)([-+]?)([^\r\n]*)/.exec(source)
   if (match === null) return null
@@ -73,7 +72,7 @@ function block(text: string, digit: string, rest: string, indent: string, lineEn
   return [`|${digit}${chomping}${rest}`, ...lines].join(lineEnd)
 }
 
-/** Whether the text is read as wanted where it would stand. */
+/** Whether `candidate` parses back to `value` in this context. */
 function readsAs(candidate: string, wanted: string, { column, isFlow }: ScalarPlace): boolean {
   const lead = ' '.repeat(Math.max(0, column))
   const text = isFlow ? `${lead}k: {a: ${candidate}\n${lead}}` : `${lead}k: ${candidate}\n${lead}l: m\n`
@@ -82,7 +81,7 @@ function readsAs(candidate: string, wanted: string, { column, isFlow }: ScalarPl
   return read.ok && JSON.stringify(read.values) === JSON.stringify([expected])
 }
 
-/** A whole number in the base that the author chose. */
+/** Formats an integer in the original's base. */
 function numberText(source: string, before: unknown, after: unknown): string | null {
   if (typeof after !== 'number' || typeof before !== 'number' || !Number.isInteger(after) || after < 0)
     return null

@@ -1,8 +1,8 @@
 import type { ScalarNode } from './tree.ts'
 
 /**
- * Plain scalars as the API server and kubectl read them: sigs.k8s.io/yaml on go.yaml.in/yaml/v2
- * (`resolve.go`), which is YAML 1.1 without sexagesimal numbers, with times as text.
+ * Resolves plain scalars like kubectl and the API server (`resolve.go` in go.yaml.in/yaml/v2): YAML 1.1
+ * without sexagesimal numbers, and with timestamps left as strings.
  */
 const words: ReadonlyMap<string, boolean | null> = new Map([
   ...entriesOf(true, 'y Y yes Yes YES true True TRUE on On ON'),
@@ -25,7 +25,7 @@ const integer = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[
 const smallest = -(2n ** 63n)
 const largest = 2n ** 64n - 1n
 
-/** A value as JSON has it; a whole number beyond 2^53 is a bigint. */
+/** Returns the scalar's JSON value. Integers beyond 2^53 become bigints. */
 export function plainScalar(text: string): string | number | bigint | boolean | null {
   if (text === '') return null
   const first = text.charCodeAt(0)
@@ -52,7 +52,7 @@ function finiteOr(digits: string, text: string): string | number {
   return Number.isFinite(value) ? value : text
 }
 
-/** A whole number of 64 bits, with a sign or without; null for everything else. */
+/** Parses an int64 or uint64. Returns null for anything else. */
 function wholeNumber(digits: string): number | bigint | null {
   const match = integer.exec(digits.replace(/^0b([-+])/, '$10b'))
   if (match === null) return null
@@ -68,7 +68,7 @@ function wholeNumber(digits: string): number | bigint | null {
           ? `0o${octal}`
           : decimal,
   )
-  // An unsigned number beyond 63 bits takes no sign.
+  // Values in the uint64-only range cannot have a sign.
   if (sign === '-' ? -magnitude < smallest : magnitude > (sign === '+' ? -smallest - 1n : largest))
     return null
   return narrowed(sign === '-' ? -magnitude : magnitude)
@@ -99,9 +99,9 @@ function floatKeyName(value: number): string {
   return isFixed ? String(short) : short.toExponential().replace(/(?<=e[-+])\d$/, '0$&')
 }
 
-/** Truths of YAML 1.1 that are words in YAML 1.2. */
+/** Booleans in YAML 1.1 that are strings in YAML 1.2. */
 export const norwayWord = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/
-/** Begins as an octal number, and has a digit that none has. */
+/** Has a leading zero but contains an 8 or 9. */
 export const brokenOctal = /^[-+]?0[0-7_]*[89][0-9_]*$/
-/** Octal as YAML 1.1 writes it; a reader of YAML 1.2 takes it for a decimal number. */
+/** Octal in YAML 1.1, but decimal in YAML 1.2. */
 export const oldOctal = /^[-+]?0[0_]*[1-7][0-7_]*$/

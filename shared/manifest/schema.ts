@@ -1,25 +1,25 @@
 import { dereference, type SchemaSet } from '#shared/diff/index.ts'
 import { type Fields, isMapping, stringOf } from '#shared/kube/index.ts'
 
-/** What a schema says of one place. */
+/** A resolved OpenAPI schema for one field. */
 export interface SchemaPlace {
   readonly type: string
   readonly format: string
   readonly description: string
   readonly isIntOrString: boolean
-  /** Null and fields without a schema are taken here. */
+  /** Whether unknown fields are allowed. */
   readonly isOpen: boolean
   readonly required: readonly string[]
   readonly choices: readonly unknown[] | null
   readonly defaultValue: unknown
   readonly keywords: Fields
-  /** Names of the fields that are known. */
+  /** The declared property names. */
   readonly names: readonly string[]
   field(name: string): SchemaPlace | null
   item(): SchemaPlace | null
 }
 
-/** The schema of a kind as places that can be walked; null where it has none. */
+/** Returns the lazily resolved root schema, or null if it is missing. */
 export function schemaRoot(set: SchemaSet): SchemaPlace | null {
   const known = new Map<unknown, SchemaPlace>()
   const resolve = (node: unknown): SchemaPlace | null => {
@@ -35,7 +35,7 @@ export function schemaRoot(set: SchemaSet): SchemaPlace | null {
   return resolve(Object.hasOwn(set.schemas, set.root) ? set.schemas[set.root] : null)
 }
 
-/** The place of a path; null where the schema says nothing. */
+/** Returns null if the schema does not describe the path. */
 export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): SchemaPlace | null {
   let place = schemaRoot(set)
   for (const step of path) place = (typeof step === 'number' ? place?.item() : place?.field(step)) ?? null

@@ -6,12 +6,12 @@ import type { ProblemList } from './problems.ts'
 import type { SchemaPlace } from './schema.ts'
 import type { ListNode, MapEntry, MapNode, ScalarNode, TreeNode } from './tree.ts'
 
-/** Nodes that are looked at; aliases may bring the same ones again. */
+/** Bounds the work, since aliases can cause nodes to be visited repeatedly. */
 const mostNodes = 1_000_000
-/** Texts that a pattern is tried on, in UTF-16 units. */
+/** Patterns are not checked against longer strings. */
 const longestMatched = 100_000
 
-/** Holds the nodes of one document against a schema. */
+/** Validates a document's nodes against a schema. */
 export class SchemaCheck {
   readonly #problems: ProblemList
   readonly #patterns = new Map<string, RE2JS | null>()
@@ -23,7 +23,7 @@ export class SchemaCheck {
     this.#isPartial = isPartial
   }
 
-  /** @param shown where it is told, if not at the node: an alias stands for what is elsewhere */
+  /** @param alias the alias that led to `node`; problems are reported there instead */
   check(node: TreeNode | null, place: SchemaPlace, name: string, shown: TreeNode | null = null): void {
     if (node === null || this.#problems.isFull || this.#left-- <= 0) return
     const at = shown ?? node
@@ -151,7 +151,7 @@ export class SchemaCheck {
       this.#problems.add('error', `${name} must be a 32-bit integer. ${value} is out of range.`, at)
   }
 
-  /** Tells, and says that it did, where the schema wants another type. */
+  /** Reports a type mismatch and returns whether there was one. */
   #isOtherType(
     types: readonly string[],
     what: string,
@@ -186,7 +186,7 @@ export class SchemaCheck {
     try {
       made = RE2JS.compile(text)
     } catch {
-      // A pattern that the library does not know is left to the server.
+      // Leave unsupported patterns for the API server to check.
     }
     this.#patterns.set(text, made)
     return made
@@ -202,7 +202,7 @@ const typeWords: ReadonlyMap<string, string> = new Map([
   ['boolean', 'true or false'],
 ])
 
-/** Types a place takes; none where it says nothing. */
+/** Returns an empty array if the schema does not restrict the type. */
 function wantedTypes({ type, isIntOrString, keywords }: SchemaPlace): readonly string[] {
   if (isIntOrString) return ['integer', 'string']
   if (type !== '') return [type]
@@ -222,7 +222,7 @@ function wordOf(value: unknown): string {
   return typeof value === 'bigint' ? 'number' : typeof value
 }
 
-/** The first characters of a node: a whole mapping is too much to mark. */
+/** Returns a short range at the start of the node, to avoid underlining a whole mapping. */
 function headOf(node: TreeNode, at: TreeNode): { readonly from: number; readonly to: number } {
   if (at !== node) return at
   if (node.type !== 'map' || node.entries[0] === undefined)

@@ -5,9 +5,9 @@ import { schemaRoot } from './schema.ts'
 import { SchemaCheck } from './schemaCheck.ts'
 
 /**
- * What a document has that the schema of its kind does not take, at its place in the text: types,
- * unknown and missing fields, choices, patterns and bounds. The server has the last word.
- * @param isPartial what is missing is no problem: the text is applied to, or is a patch of, what has it
+ * Validates a document against its schema: types, unknown and missing fields, enums, patterns and bounds. The
+ * API server's validation remains authoritative.
+ * @param isPartial skips required fields, for an apply or patch to an existing object
  */
 export function schemaProblems(
   text: string,
@@ -23,7 +23,6 @@ export function schemaProblems(
   return problems.all()
 }
 
-/** An empty list that collects the problems of one document. */
 export function problemsIn(text: string, document: number): ProblemList {
   const problems = new ProblemList(readText(text).lines)
   problems.document = document

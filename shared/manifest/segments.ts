@@ -1,8 +1,8 @@
 import type { ScalarNode } from './tree.ts'
 
 /**
- * A scalar of several lines with another text: lines whose words stay are left as they are, those
- * between become one. Null where that cannot be.
+ * Rewrites a multiline scalar, keeping unchanged leading and trailing lines and collapsing the changed range
+ * into one line. Returns null if that is not possible.
  */
 export function segmentsRewritten(node: ScalarNode, source: string, after: string): string | null {
   const lines = segmentsOf(node, source)
@@ -23,15 +23,15 @@ export function segmentsRewritten(node: ScalarNode, source: string, after: strin
 }
 
 interface Segment {
-  /** In the source. */
+  /** Offsets in the YAML source. */
   readonly from: number
   readonly to: number
-  /** In the text of the scalar. */
+  /** The offset in the decoded value. */
   readonly at: number
   readonly text: string
 }
 
-/** The lines of the source that hold words, with the place of those words in the text. */
+/** Maps each non-blank source line to its position in the decoded value. */
 function segmentsOf(node: ScalarNode, source: string): readonly Segment[] | null {
   const isQuoted = node.style === 'single' || node.style === 'double'
   if (node.style === 'double' && source.includes('\\')) return null

@@ -3,8 +3,8 @@ import { plainScalar } from './scalars.ts'
 export const standardTagPrefix = 'tag:yaml.org,2002:'
 
 /**
- * The value of a tagged scalar, as in kubectl: `!!binary` is decoded, and an unknown tag gives a string.
- * @param refuse called when the text does not match the tag
+ * Resolves a tagged scalar like kubectl: `!!binary` is decoded and unknown tags yield strings.
+ * @param onError called if the text is not valid for the tag
  */
 export function taggedScalar(text: string, tag: string, refuse: (message: string) => void): unknown {
   if (!tag.startsWith(standardTagPrefix)) return text
@@ -38,7 +38,7 @@ function decodedBase64(text: string, refuse: (message: string) => void): string 
   }
   const bytes = Uint8Array.from(atob(digits), character => character.charCodeAt(0))
   const decoded = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
-  // Go writes U+FFFD for bytes that are no UTF-8: what the object would hold is not what was meant.
+  // Go replaces invalid UTF-8 with U+FFFD, which would silently corrupt the value.
   if (decoded.includes('\ufffd'))
     refuse(
       'The !!binary value is not UTF-8 text and would be corrupted. Remove the tag if the field takes base64.',

@@ -1,10 +1,10 @@
-/** What every node of the text has: where it stands. Offsets count UTF-16 units. */
+/** Offsets are in UTF-16 code units. */
 interface NodePlace {
-  /** With its anchor and its tag. */
+  /** The start offset, including the anchor and tag. */
   readonly from: number
-  /** Without them. */
+  /** The start offset, excluding the anchor and tag. */
   readonly start: number
-  /** Of the last character that belongs to it; trailing comments and line ends are outside. */
+  /** The end offset, excluding trailing comments and line breaks. */
   readonly to: number
   readonly anchor: string | null
   /** Long form, `tag:yaml.org,2002:int`. */
@@ -16,9 +16,9 @@ export type ScalarStyle = 'plain' | 'single' | 'double' | 'literal' | 'folded'
 export interface ScalarNode extends NodePlace {
   readonly type: 'scalar'
   readonly style: ScalarStyle
-  /** As text, quotes and folding undone. */
+  /** The content after unquoting and folding. */
   readonly text: string
-  /** As JSON: text, number, truth, null; bigint for whole numbers beyond 2^53. */
+  /** The resolved JSON value. Integers beyond 2^53 are bigints. */
   readonly value: unknown
 }
 
@@ -30,14 +30,14 @@ export interface MapNode extends NodePlace {
 
 export interface MapEntry {
   readonly key: TreeNode
-  /** The key as JSON has it; null where it has none (a mapping, a list, nothing). */
+  /** The JSON field name; null if the key is a mapping, list or null. */
   readonly name: string | null
-  /** `<<`, whose value's fields count as fields of the mapping. */
+  /** Whether this is a `<<` merge key. */
   readonly isMerge: boolean
   readonly value: TreeNode | null
-  /** Of the key, or of the `?` before it. */
+  /** The offset of the key or its `?` indicator. */
   readonly from: number
-  /** Behind the colon; -1 where there is none. */
+  /** The offset just after the colon, or -1 if there is none. */
   readonly colon: number
   readonly to: number
 }
@@ -49,7 +49,7 @@ export interface ListNode extends NodePlace {
 }
 
 export interface ListItem {
-  /** Of the dash; of the value in flow style. */
+  /** The offset of the dash, or of the value in flow style. */
   readonly from: number
   readonly value: TreeNode | null
   readonly to: number
@@ -63,15 +63,14 @@ export interface AliasNode extends NodePlace {
 
 export type TreeNode = ScalarNode | MapNode | ListNode | AliasNode
 
-/** One document of a text. */
 export interface TreeDocument {
   readonly index: number
-  /** From its `---`, if it has one, to the next document or the end. */
+  /** The range from the `---` marker, if any, to the next document or the end of the text. */
   readonly from: number
   readonly to: number
-  /** Null where it holds nothing. */
+  /** Null for an empty document. */
   readonly root: TreeNode | null
-  /** It could not be read to its end. */
+  /** Whether parsing failed. */
   readonly isBroken: boolean
 }
 

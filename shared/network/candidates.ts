@@ -1,4 +1,4 @@
-/** Rules out pairs that are certainly denied, so that the work follows the number of allowed connections. */
+/** Prunes pairs that are certainly denied, so work scales with the number of allowed connections. */
 import type { Endpoint } from './matching.ts'
 import { cached, type NetworkModel, type Peer } from './model.ts'
 

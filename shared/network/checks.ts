@@ -151,7 +151,7 @@ function dnsTargets(model: NetworkModel): readonly Target[] {
   })
 }
 
-/** Where the DNS Pods are unknown, any rule for the port may be the one for DNS. */
+/** If the DNS Pods are unknown, assume that any rule for the port allows DNS. */
 function mayAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
   return model
     .selecting('egress', endpoint)

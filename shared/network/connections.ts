@@ -29,7 +29,7 @@ export function externalPeers(model: NetworkModel, addresses?: Ranges): readonly
   return model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] }))
 }
 
-/** The text by which a question names a peer. A range of addresses is named by its first CIDR block. */
+/** Returns the peer in query syntax. An address range is identified by its first CIDR block. */
 export function peerId({ ref, endpoints }: Peer): string {
   return ref === null ? (toCidrs(endpoints[0]?.addresses ?? [])[0] ?? '') : refId(ref)
 }
@@ -104,7 +104,7 @@ export function sharesNode(from: Peer, to: Peer): boolean {
 }
 
 export interface NamespaceMatrix {
-  /** Sorted. The last entry is empty and stands for external addresses. */
+  /** Sorted. The last entry is empty and represents external addresses. */
   readonly namespaces: readonly string[]
   /** `cells[from][to]` counts the pairs of peers by their reach. */
   readonly cells: readonly (readonly Readonly<Record<Reach, number>>[])[]

@@ -1,4 +1,4 @@
-/** Decides whether network policies certainly keep a proxy from reaching a Service. */
+/** A network policy that definitely blocks a proxy from reaching a Service. */
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { allowedPeers } from './checks.ts'
 import type { NetworkModel } from './model.ts'
@@ -10,7 +10,7 @@ import type { NetworkRef } from './refs.ts'
 
 export interface CutOff {
   readonly direction: Direction
-  /** Of the policies that deny the traffic, the one with the most rules: a default deny is rarely the mistake. */
+  /** The denying policy with the most rules, since a default-deny policy is rarely the culprit. */
   readonly policy: NetworkRef
   /** The Pods' ports, such as `TCP 8080`. */
   readonly ports: string

@@ -15,14 +15,14 @@ export interface AppliedPolicy {
 export interface Step {
   readonly action: Action
   readonly ports: Ranges
-  /** Several for isolation by NetworkPolicies. None if no policy decides. */
+  /** Multiple policies for NetworkPolicy isolation; empty for the default allow. */
   readonly policies: readonly NetworkPolicy[]
   readonly rule: NetworkRule | null
   readonly doubt: string
 }
 
 export interface Outcome {
-  /** Allowed under the usual reading of every doubt. */
+  /** Ports allowed under the most likely interpretation of each uncertain match. */
   readonly allowed: Ranges
   /** Ports that may be either allowed or denied. */
   readonly uncertain: Ranges
@@ -51,7 +51,7 @@ export function decide(policies: readonly AppliedPolicy[], destination: PodFacts
   const steps = possibleSteps(policies, destination)
   const uncertain = intersect(portsWith('allow', steps), portsWith('deny', steps))
   if (uncertain.length === 0) return { allowed: portsWith('allow', steps), uncertain }
-  // The usual reading settles each doubt, and breaks ties by order.
+  // Resolve each uncertain match to its likely value, and break ties by order.
   const usual = policies
     .filter(({ selects }) => selects.matches)
     .map(({ policy, rules }, priority) => ({
@@ -115,7 +115,7 @@ function orderedTier(
   return union(open, passed)
 }
 
-/** NetworkPolicies add up, and deny what none of them allows. Returns the ports that may reach the next tier. */
+/** NetworkPolicies are additive and deny all else. Returns the ports that may reach the next tier. */
 function namespaceTier(
   policies: readonly AppliedPolicy[],
   open: Ranges,
@@ -123,7 +123,7 @@ function namespaceTier(
   steps: Step[],
 ): Ranges {
   if (policies.length === 0) return open
-  // A policy that only may select the Pod still allows its rules' ports whenever it is the one that isolates.
+  // If an uncertain policy does isolate the Pod, its own rules still allow their ports.
   const isIsolated = policies.some(({ selects }) => selects === yes)
   const sure = (each: AppliedPolicy): AppliedPolicy =>
     isIsolated || !each.selects.matches ? each : { ...each, selects: yes }

@@ -4,7 +4,7 @@ import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
 import { covers, intersect, overlaps, type Ranges } from './ranges.ts'
 import type { PodFacts } from './workloads.ts'
 
-/** One end of a connection: Pods that no policy tells apart, or addresses outside the cluster. */
+/** One end of a connection: Pods that all policies treat alike, or external addresses. */
 export interface Endpoint {
   readonly addresses: Ranges
   /** Null for external addresses. */
@@ -15,7 +15,7 @@ export interface Endpoint {
   readonly namespaceLabels: Labels
 }
 
-/** Whether a selector matches. If there is a doubt, `matches` is the usual reading and the opposite is possible. */
+/** If `uncertainty` is set, `matches` is only the most likely result. */
 export interface Match {
   readonly matches: boolean
   readonly doubt: string
@@ -68,7 +68,7 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
   }
 }
 
-/** Ingress from a Pod's own node is always allowed. Tells for how many pairs of Pods the source is that node. */
+/** Whether the source is the target Pods' own node, from which ingress is always allowed. */
 export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
   if (source.pod?.isHostNetwork === false || pod === null || pod.isHostNetwork) return 'none'
   const from = source.pod?.nodes ?? source.addresses

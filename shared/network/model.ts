@@ -75,14 +75,14 @@ const isOf = (kinds: readonly KindName[], object: KubeObject): boolean =>
 
 export const isNetworkPolicy = (object: KubeObject): boolean => isOf(policyKinds, object)
 
-/** The reachability of one cluster state. Answers are computed on demand and cached. */
+/** Network reachability for one cluster state. Results are computed on demand and cached. */
 export class NetworkModel {
   readonly policies: readonly NetworkPolicy[]
   readonly workloads: readonly Workload[]
   /** All Pods and workloads, including those that are listed under an owner. */
   readonly facts: readonly WorkloadFacts[]
   readonly services: readonly KubeObject[]
-  /** Objects that may change the answers, but are not evaluated. */
+  /** Objects that may affect the results but are not evaluated. */
   readonly unevaluated: readonly NetworkRef[]
   /** IPv4, and IPv6 if a policy or Pod uses it. */
   readonly addressSpace: Ranges
@@ -164,14 +164,14 @@ export class NetworkModel {
     })
   }
 
-  /** The only Pods with which one direction of `endpoint`'s traffic may be allowed. Null if it may be most Pods. */
+  /** Returns the only Pods that `endpoint` might connect with, or null if that could be most Pods. */
   possiblePeers(direction: Direction, endpoint: Endpoint): readonly Endpoint[] | null {
     const subject = this.#subject(direction, endpoint)
     if (subject.possiblePeers === undefined) subject.possiblePeers = this.#possiblePeers(direction, subject)
     return subject.possiblePeers
   }
 
-  /** If a Pod that only the catch-all rules match is denied, only Pods that another rule matches can be allowed. */
+  /** If the catch-all rules alone deny a Pod, only Pods matched by another rule can be allowed. */
   #possiblePeers(direction: Direction, { policies, rules }: Subject): readonly Endpoint[] | null {
     const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
     if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
@@ -188,7 +188,7 @@ export class NetworkModel {
       .filter(({ rule }) => !catchAll.includes(rule))
       .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
     if (found.some(({ length }) => length > this.#workloadOf.size / 2)) return null
-    // Selectors do not certainly match Pods on the host network, and these reach the Pods of their node.
+    // Always include host-network Pods: their matches are uncertain, and they reach their node's Pods.
     return [...new Set([...found.flat(), ...this.#onHostNetwork])]
   }
 

@@ -51,7 +51,7 @@ export interface NetworkPolicy {
   readonly subject: PeerSelector
   /** Null if the policy does not apply to that direction. */
   readonly rules: Readonly<Record<Direction, readonly NetworkRule[] | null>>
-  /** What is malformed, each with its field. */
+  /** Validation errors, each prefixed with its field. */
   readonly problems: readonly string[]
 }
 

@@ -27,7 +27,7 @@ function isPort(value: unknown): value is number {
 
 export const allPorts: Ranges = protocols.flatMap(protocol => portRange(protocol) ?? [])
 
-/** Parses `443` or `53/UDP`. An empty text stands for all ports. Null if it is invalid. */
+/** Parses `443` or `53/UDP`. An empty string means all ports. Returns null if invalid. */
 export function parsePorts(text: string): Ranges | null {
   if (text.trim() === '') return allPorts
   const [, port = '', protocol = 'TCP'] = /^(\d+)(?:\/(\w+))?$/.exec(text.trim()) ?? []

@@ -19,7 +19,7 @@ import { covers, intersect, overlaps, type Ranges, subtract, unionAll } from './
 import { type NetworkRef, refId, refOf } from './refs.ts'
 import { ownerOf } from './workloads.ts'
 
-/** An endpoint, with the ports of it that a question is about. */
+/** An endpoint and the ports being queried. */
 export interface Target {
   readonly peer: Peer
   readonly endpoint: Endpoint
@@ -39,7 +39,7 @@ export interface Decision {
   readonly doubt: string
 }
 
-/** `partial`: only some of the ports, Pods or addresses in the question are allowed. */
+/** `partial`: only some of the queried ports, Pods or addresses are allowed. */
 export type NetworkVerdict = 'allowed' | 'denied' | 'partial' | 'unknown'
 
 export interface NetworkPath extends Readonly<Record<Direction, readonly Decision[]>> {
@@ -48,7 +48,7 @@ export interface NetworkPath extends Readonly<Record<Direction, readonly Decisio
   readonly verdict: NetworkVerdict
   /** The ports that are certainly allowed. */
   readonly ports: Ports
-  /** Set if some or all of the traffic is allowed whatever the policies say. */
+  /** Set if some or all of the traffic is allowed regardless of policy. */
   readonly exemption?: string
 }
 
@@ -196,7 +196,7 @@ function withExemption(model: NetworkModel, source: Target, target: Target, path
   return { ...path, exemption, verdict: path.verdict === 'denied' ? 'partial' : path.verdict }
 }
 
-/** The words that precede a decision's policies, such as `allowed by`. */
+/** Returns the phrase that precedes a decision's policies, such as `allowed by`. */
 export function describeDecision({ action, policies, field }: Decision, isIncomplete: boolean): string {
   if (policies.length === 0)
     return isIncomplete

@@ -22,7 +22,7 @@ export interface PodFacts {
   readonly isFinished: boolean
 }
 
-/** What reachability needs from a Pod or a workload. Keep these instead of whole objects. */
+/** The Pod or workload fields needed for reachability, retained instead of whole objects. */
 export interface WorkloadFacts {
   readonly ref: NetworkRef
   readonly owner: NetworkRef | null
@@ -107,7 +107,7 @@ function containerPort(entry: unknown): readonly ContainerPort[] {
 
 export interface GroupedWorkload {
   readonly ref: NetworkRef
-  /** Pods that no selector tells apart are merged. Most workloads have one entry. */
+  /** Pods that all selectors treat alike are merged. Most workloads have one entry. */
   readonly pods: readonly PodFacts[]
 }
 
@@ -158,7 +158,7 @@ export function ownerOf(
   return found === undefined ? null : topOwner(found, new Map(all.map(facts => [refId(facts.ref), facts])))
 }
 
-/** The depth limit ends ownership cycles. */
+/** The depth limit guards against ownership cycles. */
 function topOwner(facts: WorkloadFacts, byId: ReadonlyMap<string, WorkloadFacts>): NetworkRef {
   let current = facts
   for (let depth = 0; depth < 10 && current.owner !== null; depth++) {

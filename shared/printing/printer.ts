@@ -19,7 +19,7 @@ export interface PrintedColumn {
 
 export interface Printer {
   readonly columns: readonly PrintedColumn[]
-  /** One cell for each column. Those of type `date` are timestamps as the object has them. */
+  /** Returns one cell per column. `date` cells are raw timestamps. */
   cells(object: KubeObject): readonly unknown[]
 }
 
@@ -36,14 +36,14 @@ const ageColumn: PrinterColumn = {
   description: 'Time since the object was created',
 }
 
-/** Name and Age: what the API server prints of a kind that names no columns. */
+/** Prints Name and Age, as the API server does for kinds without printer columns. */
 export function defaultPrinter(): Printer {
   return printerOf([])
 }
 
 /**
- * Name, then the given columns; Age when none is given. Values are converted as the API server
- * does it (apiextensions-apiserver, registry/customresource/tableconvertor).
+ * Prints Name plus the given columns, or Age if there are none. Converts values like
+ * apiextensions-apiserver's registry/customresource/tableconvertor.
  */
 export function printerOf(columns: readonly PrinterColumn[]): Printer {
   const all = [nameColumn, ...(columns.length === 0 ? [ageColumn] : columns)]

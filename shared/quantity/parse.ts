@@ -1,9 +1,9 @@
 import { type Amount, parseAmount, roundedUp } from './quantity.ts'
 
-/** Nobody’s amount is longer, and the arithmetic of what is takes time. */
+/** Real quantities are far shorter, and arithmetic on huge ones is slow. */
 const longest = 1000
 
-/** The quantity of a text as JSON has it; null where it is none. */
+/** Returns null if the string is not a valid quantity. */
 export function parseQuantity(given: string): Amount | null {
   const text = given.trim()
   if (text.length > longest) return null
@@ -11,7 +11,7 @@ export function parseQuantity(given: string): Amount | null {
   return typeof amount === 'string' ? null : amount
 }
 
-/** Without anything smaller than a thousandth, rounded away from zero. */
+/** Rounds away from zero to milli precision. */
 export function roundedToMilli(amount: Amount): Amount {
   return amount.exponent >= -3 ? amount : roundedUp(amount, -3)
 }

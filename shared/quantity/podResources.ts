@@ -5,16 +5,16 @@ import { type Amounts, addLists, amountsAt, count, maxLists } from './resourceLi
 export type RequestsOrLimits = 'requests' | 'limits'
 
 interface SumOptions {
-  /** Whether resources of the pod as a whole replace those of its containers, and which. */
+  /** Selects the resources for which Pod-level values override the container totals. */
   readonly podLevel?: (resource: string) => boolean
-  /** What the kubelet has given to a running container counts where it is more. */
+  /** Uses the resources in a container's status if they exceed its spec. */
   readonly withStatus?: boolean
   readonly withOverhead?: boolean
 }
 
 /**
- * What a pod asks for in all: the sum of its containers and of the init containers that keep running, or
- * more where an init container needs more. Source: k8s.io/component-helpers/resource.
+ * Returns a Pod's total requests or limits: the sum of its containers and sidecars, or the peak during
+ * initialization if higher. Source: k8s.io/component-helpers/resource.
  */
 export function podSum(pod: JsonObject, which: RequestsOrLimits, options: SumOptions = {}): Amounts {
   const spec = objectOf(ownValue(pod, 'spec'))
@@ -29,7 +29,7 @@ export function podSum(pod: JsonObject, which: RequestsOrLimits, options: SumOpt
     const isKept = textAt(container, 'restartPolicy') === 'Always'
     const amounts = isKept ? own(container, 'initContainerStatuses') : resourcesOf(container, which)
     if (isKept) sum = addLists(sum, amounts)
-    // The first of a sum gives it its form of writing.
+    // Operand order matters: a sum takes the format of its first operand.
     const reached = isKept ? addLists(kept, amounts) : addLists(amounts, kept)
     if (isKept) kept = reached
     initial = maxLists(initial, reached)
@@ -39,7 +39,6 @@ export function podSum(pod: JsonObject, which: RequestsOrLimits, options: SumOpt
   return options.withOverhead === true ? withOverhead(whole, spec, which) : whole
 }
 
-/** Requests or limits of a container. */
 export const resourcesOf = (container: JsonObject, which: RequestsOrLimits): Amounts =>
   amountsAt(objectOf(ownValue(container, 'resources')), which)
 
@@ -56,7 +55,7 @@ function withPodLevel(
   return whole
 }
 
-/** Overhead raises every request, and limits that are set. */
+/** Overhead is added to all requests, but only to nonzero limits. */
 function withOverhead(sum: Amounts, spec: JsonObject, which: RequestsOrLimits): Amounts {
   const overhead = amountsAt(spec, 'overhead')
   if (which === 'requests') return addLists(sum, overhead)

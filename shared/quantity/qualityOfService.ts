@@ -16,7 +16,7 @@ export function qualityOfService(pod: {
   return isGuaranteed ? 'Guaranteed' : 'Burstable'
 }
 
-/** Empty where it is not set, or zero. */
+/** Returns an empty string if the quantity is unset or zero. */
 function amountOf(list: unknown, name: string): string {
   const amount = stringOf(fieldsOf(list)[name])
   return amount === '0' ? '' : amount

@@ -8,10 +8,9 @@ import {
   parseAmount,
 } from './quantity.ts'
 
-/** Quantities by the name of their resource, as a ResourceList. */
 export type Amounts = ReadonlyMap<string, Amount>
 
-/** The quantities at a field; what is none is left out. */
+/** Reads a ResourceList field, skipping invalid quantities. */
 export function amountsAt(object: JsonObject, name: string): Amounts {
   const amounts = new Map<string, Amount>()
   for (const [resource, value] of Object.entries(objectOf(ownValue(object, name)))) {
@@ -21,7 +20,7 @@ export function amountsAt(object: JsonObject, name: string): Amounts {
   return amounts
 }
 
-/** The value as a quantity, null where it is none. Numbers are quantities, too. */
+/** Accepts strings and numbers. Returns null if invalid. */
 export function amountOf(value: unknown): Amount | null {
   if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'bigint') return null
   const amount = parseAmount(String(value))
@@ -31,14 +30,13 @@ export function amountOf(value: unknown): Amount | null {
 export const count = (value: number): Amount => ({ ...integerAmount(BigInt(value)), format: 'decimalSI' })
 const nothing = count(0)
 
-/** One plus other; where they are too far apart for that, the greater. */
+/** Falls back to the larger operand if the magnitudes are too far apart to add. */
 function added(one: Amount, other: Amount): Amount {
   const sum = addAmounts(one, other)
   if (typeof sum !== 'string') return sum
   return compareAmounts(one, other) > 0 ? one : other
 }
 
-/** Sums by resource. */
 export function addLists(one: Amounts, other: Amounts): Amounts {
   const sums = new Map(one)
   for (const [name, amount] of other) {
@@ -48,7 +46,6 @@ export function addLists(one: Amounts, other: Amounts): Amounts {
   return sums
 }
 
-/** The greater of both by resource. */
 export function maxLists(one: Amounts, other: Amounts): Amounts {
   const greatest = new Map(one)
   for (const [name, amount] of other) {
@@ -58,7 +55,7 @@ export function maxLists(one: Amounts, other: Amounts): Amounts {
   return greatest
 }
 
-/** What `one` has more than `other`, by resource; nothing where it has less. */
+/** Subtracts `b` from `a` per resource, clamping at zero. */
 export function moreThan(one: Amounts, other: Amounts): Amounts {
   const rest = new Map<string, Amount>()
   for (const [name, amount] of one) {
@@ -69,13 +66,11 @@ export function moreThan(one: Amounts, other: Amounts): Amounts {
   return rest
 }
 
-/** Only the resources that are named. */
 export function masked(amounts: Amounts, names: Iterable<string>): Amounts {
   const wanted = new Set(names)
   return new Map([...amounts].filter(([name]) => wanted.has(name)))
 }
 
-/** Equal by value, resource by resource. */
 export function sameAmounts(one: Amounts, other: Amounts): boolean {
   return (
     one.size === other.size &&
@@ -86,7 +81,7 @@ export function sameAmounts(one: Amounts, other: Amounts): boolean {
   )
 }
 
-/** Thousandths, rounded up as the server does it. */
+/** Returns the value in thousandths, rounded away from zero like `Quantity.MilliValue`. */
 export function milliValue({ unscaled, exponent }: Amount): number {
   const shift = exponent + 3
   if (shift >= 0) return Number(unscaled) * 10 ** shift
@@ -95,7 +90,7 @@ export function milliValue({ unscaled, exponent }: Amount): number {
   return Number(unscaled / divisor + (rest > 0n ? 1n : rest < 0n ? -1n : 0n))
 }
 
-/** To whole units, as storage is counted. */
+/** Rounds away from zero to a whole number, as is done for storage. */
 export function roundedUp(amount: Amount): Amount {
   if (amount.exponent >= 0) return amount
   const divisor = 10n ** BigInt(Math.min(-amount.exponent, 400))

@@ -22,27 +22,26 @@ export const roleBindings = rbacKind('RoleBinding')
 export const clusterRoles = rbacKind('ClusterRole')
 export const roles = rbacKind('Role')
 
-/** What the roles and bindings of a cluster say of a question. */
 export interface RbacDecision {
-  /** Undefined where something that could allow it is not known. */
+  /** Undefined if a role or binding that might allow the request is unavailable. */
   readonly answer: AuthorizationAnswer | undefined
-  /** The binding that allows it. */
+  /** The binding that allows the request. */
   readonly decidedBy?: { readonly kind: string; readonly name: string; readonly field: string }
-  /** What may not be read. */
+  /** Errors from reading roles or bindings. */
   readonly gaps: readonly AppErrorBody[]
-  /** Why it is not known, where it is not. */
+  /** Explains an undefined `result`; otherwise empty. */
   readonly why: string
 }
 
-/** Answers of role-based access control, computed from the roles and bindings of the cluster. */
+/** Creates an authorizer that evaluates the cluster's roles and bindings locally. */
 export function authorizerFromRbac(source: ObjectSource): AuthorizationLookup {
   return question => decideByRbac(source, question).answer
 }
 
 /**
- * Cluster role bindings first, then the role bindings of the namespace; the first rule that allows is the
- * reason. Nothing denies: what no rule allows is no opinion. Bindings are tried by name, as the order in
- * which the server has them is not known. Source: kubernetes, plugin/pkg/auth/authorizer/rbac.
+ * Checks ClusterRoleBindings, then the namespace's RoleBindings, stopping at the first rule that allows. RBAC
+ * never denies, so no match means no opinion. Bindings are checked in name order because the API server's
+ * order is unknown. Source: kubernetes, plugin/pkg/auth/authorizer/rbac.
  */
 export function decideByRbac(source: ObjectSource, question: AuthorizationQuestion): RbacDecision {
   if (question.subject.groups.includes('system:masters')) {
@@ -60,7 +59,7 @@ export function decideByRbac(source: ObjectSource, question: AuthorizationQuesti
   return search.decision()
 }
 
-/** The search for an allowing rule, with what it met on the way. */
+/** Searches for a rule that allows a request, collecting any errors. */
 class Search {
   readonly #source: ObjectSource
   readonly #question: AuthorizationQuestion
@@ -159,7 +158,7 @@ function allowedBy(
   }
 }
 
-/** The first subject of a binding that is the user, or null. */
+/** Returns the binding's first subject that matches the user, or null. */
 export function subjectOf(
   binding: KubeObject,
   user: Subject,
@@ -171,7 +170,7 @@ export function subjectOf(
   return found === undefined ? null : { index, text: describeSubject(found, namespace) }
 }
 
-// The server writes the name of a service account before its namespace.
+// The API server formats a ServiceAccount as `name/namespace`.
 function describeSubject(subject: Fields, namespace: string): string {
   const kind = stringOf(subject.kind)
   const name = stringOf(subject.name)
@@ -195,12 +194,12 @@ function isUser(subject: Fields, user: Subject, namespace: string): boolean {
   }
 }
 
-/** What the authorizer reads is `rules` alone: a controller fills them from an aggregation rule. */
+/** The authorizer ignores `aggregationRule`; a controller expands it into `rules`. */
 function rulesAllow(role: KubeObject, question: AuthorizationQuestion): boolean {
   return listOf(role.rules).some(rule => isMapping(rule) && ruleAllows(rule, question))
 }
 
-/** Whether one rule of a role allows what is asked. Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
+/** Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
 export function ruleAllows(rule: Fields | RoleRule, question: AuthorizationQuestion): boolean {
   const verbs = stringsOf(rule.verbs)
   if (!verbs.includes('*') && !verbs.includes(question.verb)) return false

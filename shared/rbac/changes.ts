@@ -27,7 +27,7 @@ function memoized<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value
   }
 }
 
-/** Removes what a held role covers. An unchanged list keeps its identity, so later results stay shared. */
+/** Removes the rules that an owned role covers. Unchanged lists keep their identity for memoization. */
 function subtraction(
   covers: (held: Rules) => (rule: BoundRule) => boolean,
 ): (rules: Rules, held: Rules) => Rules {
@@ -48,8 +48,8 @@ function singlePermissions(rules: Rules): Rules {
 }
 
 /**
- * Finds what bindings grant that a user does not hold in `model`. Many bindings share a role, so each pair of roles
- * is compared only once. Throws `TooManyPermissions` past the limit.
+ * Finds the permissions that bindings grant beyond those a user has in `model`. Many bindings share a role,
+ * so each pair of roles is compared only once. Throws `TooManyPermissions` past the limit.
  */
 export function missingFrom(
   model: AccessModel,
@@ -80,7 +80,7 @@ export function missingFrom(
   }
 }
 
-/** The subjects whose permissions differ. What a subject still holds through an implicit group is not lost. */
+/** Lists subjects whose permissions changed. Access retained through an implicit group is not lost. */
 export function changedPermissions(before: AccessModel, after: AccessModel): readonly PermissionChange[] {
   let nextId = 0
   const idOfText = memoized((_text: string) => nextId++)

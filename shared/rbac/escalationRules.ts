@@ -80,7 +80,7 @@ function namesFor(verb: string, resource: string, { bindings }: EscalationContex
   return [...names]
 }
 
-/** The ways to write an object. Changing one existing object is enough. */
+/** Returns the requests that can write a resource. Access to one existing object is enough. */
 function writing(resource: string, namespace: string, context: EscalationContext): readonly AccessRequest[] {
   return writes.flatMap(verb =>
     (verb === 'create' ? [''] : namesFor(verb, resource, context)).map(name =>
@@ -89,7 +89,7 @@ function writing(resource: string, namespace: string, context: EscalationContext
   )
 }
 
-/** The first name, and the others that the subject's rules name. The rest would give the same answer. */
+/** Returns the first name plus any in the subject's `resourceNames`. The rest are equivalent. */
 function namesAmong(uses: readonly AccountUse[], { bindings }: EscalationContext): readonly string[] {
   if (uses.length < 2) return uses.map(({ name }) => name)
   const named = new Set(
@@ -215,7 +215,7 @@ export const escalationRules: readonly EscalationRule[] = [
       verbs: ['approve', ...writes],
       resources: ['signers', pluralOf(csr), `${pluralOf(csr)}/approval`],
     },
-    // The API server refuses certificate requests for system:masters.
+    // The API server rejects certificate requests for system:masters.
     needs: target =>
       isMasters(target)
         ? []

@@ -1,4 +1,4 @@
-/** Indexes the subjects that have a sensitive permission, so that a search tries few of them on each target. */
+/** A subject with a sensitive permission. Indexing these keeps the search for each target small. */
 
 import { type EscalationContext, type EscalationRule, escalationRules } from './escalationRules.ts'
 import type { AccessModel, Binding } from './model.ts'
@@ -83,8 +83,8 @@ export class Escalators {
   }
 
   /**
-   * The subjects that may be able to act as a target, except those that an earlier call returned for an equivalent
-   * target. Targets of one shape differ only for subjects whose bindings have their namespace or one of their names.
+   * Returns the subjects that might escalate to `target`, skipping those already returned for an equivalent
+   * target. Targets of the same shape differ only by namespace and resource names.
    */
   toTry(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
     const shape = [target.kind, target.name === 'system:masters', isAdmin, pods.length > 0, tokens.length > 0]

@@ -21,18 +21,18 @@ import {
 import type { AuthorizationAnswer, AuthorizationLookup, AuthorizationQuestion, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
 
-/** All rules that a user has in a namespace; of the cluster where that is empty. */
+/** A user's rules in a namespace, or cluster-wide if the namespace is empty. */
 export interface HeldRules {
   readonly rules: readonly RoleRule[]
-  /** Roles that are bound and not there, in the server's words. */
+  /** API server error messages for bound roles that do not exist. */
   readonly errors: readonly string[]
-  /** Why there may be more. */
+  /** Set if `rules` may be incomplete. */
   readonly missing: NotKnown | null
 }
 
 /**
- * @param resource that of the request, e.g. `roles.rbac.authorization.k8s.io`: the storage names it in place of
- * the kind that it did not find
+ * @param resource the request's resource, e.g. `roles.rbac.authorization.k8s.io`. The API server reports it
+ * in not-found errors instead of the missing role's kind.
  */
 export function heldRules(
   source: ObjectSource,
@@ -64,7 +64,7 @@ export type ReferencedRules =
   | { readonly state: 'absent'; readonly message: string }
   | NotKnown
 
-/** The rules of the role that a binding names. */
+/** Resolves a `roleRef` to its rules. */
 export function referencedRules(
   source: ObjectSource,
   reference: Fields,
@@ -80,14 +80,14 @@ export function referencedRules(
   return missingOf(found) ?? { state: 'absent', message }
 }
 
-/** What the authorizer says, by a review or by roles; undefined where it is not known. */
+/** Uses an access review if available, falling back to local RBAC. Returns undefined if unknown. */
 export const answerOf = (
   source: ObjectSource & { readonly authorize: AuthorizationLookup },
   question: AuthorizationQuestion,
 ): AuthorizationAnswer | undefined => source.authorize(question) ?? decideByRbac(source, question).answer
 
 /**
- * Rights that are given and not held, one line each as the server writes them. Source:
+ * Lists the granted permissions that `owned` does not cover, in the API server's format. Source:
  * k8s.io/component-helpers/auth/rbac/validation.
  */
 export function notHeld(held: readonly RoleRule[], given: readonly RoleRule[]): readonly string[] {

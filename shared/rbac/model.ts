@@ -79,10 +79,10 @@ export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
 const appliesIn = ({ ref }: Binding, { namespace, path }: AccessRequest): boolean =>
   ref.kind === 'ClusterRoleBinding' || (path === '' && ref.namespace === namespace)
 
-/** The roles and bindings of a cluster, indexed for questions about all subjects. */
+/** A cluster's roles and bindings, indexed for access queries. */
 export class AccessModel {
   readonly bindings: readonly Binding[]
-  /** Objects with a part that could not be read. Answers may miss what they grant. */
+  /** Objects with a malformed field. Results may omit the access they grant. */
   readonly malformed: { readonly ref: RbacRef; readonly field: string }[] = []
   /** The bound default ClusterRoles that are missing from manifests, although every cluster has them. */
   readonly absentDefaultRoles = new Set<string>()

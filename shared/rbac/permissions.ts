@@ -7,14 +7,14 @@ import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
 
-/** Rules that hold in a namespace, or everywhere if it is empty. `grant` is null if the source is unknown. */
+/** A rule in a namespace, or cluster-wide if it is empty. `grant` is null if the source is unknown. */
 export interface ScopedRule {
   readonly namespace: string
   readonly rule: RoleRule
   readonly grant: Grant | null
 }
 
-/** One verb on one resource or URL. `*` stands for all. `resource` includes the subresource. */
+/** One verb on one resource or URL. `*` is a wildcard. `resource` includes the subresource. */
 export interface Permission extends Omit<AccessRequest, 'subresource'> {
   readonly grants: readonly Grant[]
 }
@@ -68,7 +68,7 @@ export function permissionsOf(rules: readonly ScopedRule[]): readonly Permission
   return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
 }
 
-/** The most single permissions that are listed or compared for one subject. */
+/** The maximum number of permissions to list or compare per subject. */
 export const maxPermissions = 250_000
 
 export function permissionCount({

@@ -1,6 +1,6 @@
 const numbers = new Intl.NumberFormat('en')
 
-/** `1 namespace`, `1,204 namespaces`, and with a plural of its own `2 policies`. */
+/** Formats a count with its noun: `1 namespace`, `1,204 namespaces`. */
 export function counted(count: number, singular: string, plural = `${singular}s`): string {
   return `${numbers.format(count)} ${count === 1 ? singular : plural}`
 }

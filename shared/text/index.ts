@@ -1,4 +1,4 @@
-/** Parts of sentences: sizes, numbers with their noun, what files lack, and texts between quotes as the server writes them. */
+/** Text formatting helpers: byte sizes, pluralization, truncation and Go-style quoting. */
 export { bytesText } from './bytes.ts'
 export { counted } from './counted.ts'
 export { nearestName } from './nearestName.ts'

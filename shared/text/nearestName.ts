@@ -1,6 +1,6 @@
 const maxEdits = 2
 
-/** The name that a word is most likely a typo of. */
+/** Returns the closest name for a "did you mean" hint, or null if none is close enough. */
 export function nearestName(word: string, names: Iterable<string>): string | null {
   let nearest: string | null = null
   let least = Math.min(maxEdits, Math.floor(word.length / 3)) + 1

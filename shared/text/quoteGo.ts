@@ -1,11 +1,11 @@
-/** A text between quotes as Go’s `%q` writes it. */
+/** Quotes a string like Go's `%q`. */
 export function quoteGo(text: string): string {
   let quoted = '"'
   for (const character of text) quoted += shortEscapes.get(character) ?? printable(character)
   return `${quoted}"`
 }
 
-/** Characters that Go, and expressions, have a letter for behind a backslash. */
+/** Single-character escapes shared by Go and CEL. */
 export const shortEscapes: ReadonlyMap<string, string> = new Map([
   ['"', '\\"'],
   ['\\', '\\\\'],
@@ -18,7 +18,7 @@ export const shortEscapes: ReadonlyMap<string, string> = new Map([
   ['\v', '\\v'],
 ])
 
-/** Letters, marks, numbers, punctuation, symbols and the plain space are printed as they are. */
+/** Printable characters, which need no escaping. */
 const prints = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u
 
 function printable(character: string): string {

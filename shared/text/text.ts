@@ -38,7 +38,7 @@ export function decodeUrlPart(text: string): string | null {
   }
 }
 
-/** The lowercase words of a text filter. */
+/** Splits a text filter into lowercase terms. */
 export function filterWords(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/).filter(Boolean)
 }

@@ -1,6 +1,6 @@
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 
-/** A place of the API: a resource, in it perhaps an object, of that perhaps a part. */
+/** Identifies a collection, object or subresource in the API. */
 export interface Place {
   readonly group: string
   readonly version: string
@@ -10,7 +10,7 @@ export interface Place {
   readonly name?: string
 }
 
-/** The path of a place. A namespace that is itself asked for is in none. */
+/** Builds the URL path. A Namespace object is never nested under a namespace. */
 export function pathOf({ group, version, resource, subresource, namespace, name }: Place): string {
   const isInNamespace =
     namespace !== undefined && namespace !== '' && !(group === '' && resource === 'namespaces')
@@ -24,13 +24,12 @@ export function pathOf({ group, version, resource, subresource, namespace, name 
   ].join('/')
 }
 
-/** Splits `apps/v1`, or `v1` of the core group. */
 export function groupVersionOf(apiVersion: string): { readonly group: string; readonly version: string } {
   const [first = '', second] = apiVersion.split('/')
   return second === undefined ? { group: '', version: first } : { group: first, version: second }
 }
 
-/** Where an object is kept, by what the server offers; null where it offers no such kind. */
+/** Returns null if the server does not serve the object's kind. */
 export function placeOf(object: KubeObject, offered: readonly ResourceInfo[]): Place | null {
   const { group, version } = groupVersionOf(object.apiVersion)
   const info = offered.find(
@@ -41,7 +40,7 @@ export function placeOf(object: KubeObject, offered: readonly ResourceInfo[]): P
   return { group, version, resource: info.resource, name, ...(namespace === undefined ? {} : { namespace }) }
 }
 
-/** Resources that definitions of custom kinds add to what a server offers. */
+/** Returns the discovery entries that the CRDs among `objects` would add. */
 export function customResources(objects: readonly KubeObject[]): readonly ResourceInfo[] {
   return objects
     .filter(({ kind }) => kind === 'CustomResourceDefinition')

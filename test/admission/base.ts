@@ -5,7 +5,7 @@ import type { Base } from './recording.ts'
 import type { ApiServer } from './server.ts'
 import { inParallel } from './writing.ts'
 
-/** Kinds that decide about requests, which a fresh server has objects of. */
+/** Resources that affect admission and may already exist on a fresh API server. */
 const wanted = new Set([
   'namespaces',
   'nodes',
@@ -28,7 +28,7 @@ const wanted = new Set([
   'mutatingwebhookconfigurations',
 ])
 
-/** Reads what a server has and offers. */
+/** Reads a server's initial objects, discovery data and schemas. */
 export async function readBase(server: ApiServer, minor: number): Promise<Base> {
   const resources = await server.resources()
   const kinds = resources.filter(({ resource, preferred }) => preferred && wanted.has(resource))
@@ -40,7 +40,7 @@ export async function readBase(server: ApiServer, minor: number): Promise<Base> 
   return { minor, user, resources, objects: lists.flat(), documents }
 }
 
-/** OpenAPI v3 of groups and versions; those that the server does not publish are left out. */
+/** Fetches OpenAPI v3 documents, skipping group versions that the server does not publish. */
 export async function readDocuments(
   server: ApiServer,
   versions: readonly string[],
@@ -50,7 +50,7 @@ export async function readDocuments(
       'GET',
       `/openapi/v3/${version.includes('/') ? 'apis' : 'api'}/${version}`,
     )
-    // Paths are most of a document, and say nothing of objects.
+    // Drop `paths`, which is most of the document and is not needed for object schemas.
     return code === 200 ? [[version, { components: fieldsOf(body).components }] as const] : []
   })
   return Object.fromEntries(read.flat())

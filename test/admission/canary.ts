@@ -5,7 +5,7 @@ import { fieldsOf } from './json.ts'
 import type { ApiServer, ServerAnswer } from './server.ts'
 import { until, type Writer } from './writing.ts'
 
-/** Each kind of admission object watches a resource of its own, so that none stands in another’s way. */
+/** Each admission kind targets a different resource, so the canaries do not interfere. */
 const watched = {
   ValidatingAdmissionPolicy: { resource: 'configmaps', kind: 'ConfigMap' },
   MutatingAdmissionPolicy: { resource: 'limitranges', kind: 'LimitRange' },
@@ -18,9 +18,9 @@ type Kind = keyof typeof watched
 const apiVersion = 'admissionregistration.k8s.io/v1'
 
 /**
- * Waits until the admission objects that were written before are in effect: objects of the same kinds
- * are written after them, and asked for until they act. The server takes them in in the order of writing.
- * @param tag makes the names of one wait differ from those of another
+ * Waits for previously written admission objects to take effect, by writing a canary of each kind and probing
+ * until it is active. The API server loads objects in write order.
+ * @param tag makes the canary names unique
  */
 export async function awaitEffect(server: ApiServer, writer: Writer, tag: string): Promise<void> {
   const namespace = `canary-${tag}`
@@ -38,7 +38,7 @@ export async function awaitEffect(server: ApiServer, writer: Writer, tag: string
   )
   const names = kinds.flatMap(kind => canariesOf(kind, namespace)).reverse()
   for (const object of names) await writer.remove(object)
-  // Informers of namespaces and parameters are others than those that the canaries went through.
+  // Namespaces and parameters use separate informers, which the canaries do not exercise.
   await sleep(300)
 }
 
@@ -92,8 +92,8 @@ function acts(kind: Kind, { code, body }: ServerAnswer): boolean {
 }
 
 /**
- * Policies that are never removed and do nothing: a server stops following a built-in kind of parameters
- * for good when there is a moment in which no binding uses it (kubernetes#130887).
+ * Permanent no-op policies. The API server stops watching a built-in param kind for good if no binding uses
+ * it for even a moment (kubernetes#130887).
  */
 export function keepers(): readonly KubeObject[] {
   const rules = [

@@ -4,22 +4,22 @@ import { parse } from 'yaml'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { WebhookAnswer } from '../cluster/harness/index.ts'
 
-/** What is held to be true of admission, in requests and what the server does with them. */
+/** An admission test case: requests and the API server's expected behavior. */
 export interface AdmissionCase {
   readonly id: string
-  /** S needs answers of a webhook, T a webhook that nobody can reach, R objects alone. */
+  /** S needs a responding webhook, T an unreachable webhook, and R no webhook. */
   readonly class: string
   readonly text: string
   readonly note?: string
   readonly variants: readonly Variant[]
 }
 
-/** Objects, and requests made on them. */
+/** A set of objects and the requests to run against them. */
 export interface Variant {
   readonly id: string
   readonly setup: readonly KubeObject[]
   readonly wait?: readonly { readonly path: string; readonly code: number }[]
-  /** By the last segment of the webhook’s path. */
+  /** Keyed by the last segment of the webhook's path. */
   readonly webhookAnswers?: Readonly<Record<string, WebhookAnswer>>
   readonly requests: readonly CaseRequest[]
 }
@@ -45,22 +45,22 @@ export interface CaseRequest {
   readonly object?: KubeObject
   /** A JSON merge patch. */
   readonly patch?: unknown
-  /** Merged into the stored object, which is then sent as a whole. */
+  /** Merged into the stored object, which is then sent with PUT. */
   readonly replaceFrom?: unknown
   readonly dryRun?: boolean
   readonly as?: { readonly user: string; readonly groups?: readonly string[] }
   readonly query?: Readonly<Record<string, string>>
-  /** Objects that are written before the request is made. */
+  /** Objects to write before the request. */
   readonly before?: readonly KubeObject[]
-  /** How often it may be made until what is expected is seen, where an order is nobody’s to choose. */
+  /** Maximum attempts, for outcomes that depend on a nondeterministic order. */
   readonly tries?: number
-  /** Kind of policy that is touched before each try, so that the server orders its policies anew. */
+  /** The policy kind to touch before each attempt, which makes the API server reorder its policies. */
   readonly recompute?: string
   readonly expect: Expectation
 }
 
 export interface Expectation {
-  /** `dropped`: the server closes the connection without an answer. */
+  /** `dropped`: the server closes the connection without responding. */
   readonly outcome: 'called' | 'notCalled' | 'allowed' | 'rejected' | 'dropped'
   readonly code?: number
   readonly reason?: string
@@ -69,17 +69,17 @@ export interface Expectation {
   readonly messageEquals?: string
   readonly warnings?: readonly string[]
   readonly warningCount?: number
-  /** Beginning of a key, and part of its value; `<absent>` where there is no such key. */
+  /** Maps an annotation key prefix to a substring of its value, or to `<absent>`. */
   readonly audit?: Readonly<Record<string, string>>
   readonly causes?: readonly unknown[]
   readonly object?: unknown
-  /** Webhooks in the order of their calls: the name alone, or with parts of the review. */
+  /** Expected webhook calls in order, each a name or a partial AdmissionRequest. */
   readonly calls?: readonly (string | Readonly<Record<string, unknown>>)[]
 }
 
 const folder = join(import.meta.dirname, '../cases/admission')
 
-/** Cases of a folder of test/cases/admission, in the order of their ids. */
+/** Reads a suite's case files, sorted by name. */
 export function readCases(of: 'core' | 'own'): readonly AdmissionCase[] {
   return readdirSync(join(folder, of))
     .filter(name => name.endsWith('.yaml'))
@@ -87,18 +87,17 @@ export function readCases(of: 'core' | 'own'): readonly AdmissionCase[] {
     .map(name => parse(readFileSync(join(folder, of, name), 'utf8')) as AdmissionCase)
 }
 
-/** What stands for the webhook server in cases. */
+/** Placeholders for the webhook server in case files. */
 export const hookUrl = `$${'{HOOK}'}`
 export const hookAuthority = `$${'{HOOK_CA}'}`
 
-/** Where the test’s own webhook server is. */
 export interface HookPlace {
   readonly url: string
-  /** In base64. */
+  /** Base64-encoded. */
   readonly authority: string
 }
 
-/** What a case or a cell says, with the webhook server’s address and authority put in. */
+/** Substitutes the webhook server's URL and CA bundle for their placeholders. */
 export function withHook<Said>(said: Said, { url, authority }: HookPlace): Said {
   const text = JSON.stringify(said).replaceAll(hookAuthority, authority).replaceAll(hookUrl, url)
   return JSON.parse(text) as Said

@@ -10,12 +10,12 @@ export interface PolicyExpression {
   readonly policy: string
 }
 
-/** Of the lines of all files together, one in so many is taken; 1 takes about a minute. */
+/** Samples every Nth expression. Running all of them takes about a minute. */
 const every = Number(process.env.CEL_EVERY ?? (isSoak ? 2 : 8))
-/** Warnings of one answer are cut short when they are longer than 4,096 characters together. */
+/** The API server truncates warnings that exceed 4,096 characters in total. */
 const inPolicy = 12
 
-/** Expressions of the case files that ask for nothing but an object and a request. */
+/** Samples the case file expressions that need only `object` and `request`. */
 export function expressionsInPolicies(): readonly PolicyExpression[] {
   const texts = readdirSync(caseFolder)
     .filter(name => name.startsWith('k8s-') && name.endsWith('.txt'))
@@ -34,7 +34,7 @@ export function expressionsInPolicies(): readonly PolicyExpression[] {
   )
 }
 
-/** Answers that hang on who asks, or on the order in which the server goes through a map. */
+/** Excludes results that depend on the user, time, namespace or map iteration order. */
 const isComparable = (expression: string): boolean =>
   !/authorizer|distinct|sortBy|now\(|namespaceObject/.test(expression)
 
@@ -50,13 +50,13 @@ function isAccepted(expression: string): boolean {
 
 export const compiles = ({ policy }: PolicyExpression): boolean => policy.startsWith('cel-accepted')
 
-/** Is false unless the expression fails, whose error then is what the server tells. */
+/** Always false, unless the expression fails and the API server reports its error. */
 const tested = (expression: string): string => `[${expression}].size() == 0`
 
-/** The value as text; of equal warnings only one would be sent. */
+/** Formats the value with an index, because the API server deduplicates equal warnings. */
 const told = (expression: string, at = 0): string => `'#${at} %s'.format([${expression}])`
 
-/** Policies with many expressions each, and what binds them: each expression comes to a warning. */
+/** Builds policies and bindings that emit one warning per expression. */
 export function policiesOf(expressions: readonly PolicyExpression[]): readonly KubeObject[] {
   const apiVersion = 'admissionregistration.k8s.io/v1'
   const rule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }
@@ -81,7 +81,7 @@ export function policiesOf(expressions: readonly PolicyExpression[]): readonly K
   ])
 }
 
-/** What the expressions of a policy are asked with. */
+/** Creates the object that a policy's expressions are evaluated against. */
 export const thingFor = (policy: string): KubeObject => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',

@@ -6,22 +6,22 @@ import { groupVersionOf, placeOf } from './address.ts'
 import type { CaseRequest } from './case.ts'
 import { fieldsOf, textOf } from './json.ts'
 
-/** Manifests of public projects, kept beside the checkout; `GATEHOUSE_SHARED` names another place. */
+/** Open-source manifests, stored next to the checkout. Override with `GATEHOUSE_SHARED`. */
 export const corpusFolder = join(
   process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared'),
   'corpus',
 )
 
 export interface CorpusObject {
-  /** File below the corpus, and position in it. */
+  /** The file path within the corpus and the object's index. */
   readonly id: string
   readonly object: KubeObject
 }
 
-/** Has text after `...`, which the reader refuses. */
+/** Has text after `...`, which the parser rejects. */
 export const refusedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
-/** All objects of the corpus, read as the product reads a manifest; none where there is no corpus. */
+/** Parses every object in the corpus. Returns an empty array if the corpus is missing. */
 export function corpusObjects(): readonly CorpusObject[] {
   if (!existsSync(corpusFolder)) return []
   const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).sort()
@@ -43,11 +43,11 @@ const registration = 'admissionregistration.k8s.io'
 export const isRegistration = ({ apiVersion }: KubeObject): boolean =>
   groupVersionOf(textOf(apiVersion)).group === registration
 
-/** The same in the version that servers of today offer: manifests of old versions are as good a test. */
+/** Upgrades admission objects to v1 so that older manifests can be tested too. */
 export const asServed = (object: KubeObject): KubeObject =>
   isRegistration(object) ? { ...object, apiVersion: `${registration}/v1` } : object
 
-/** A dry run that creates an object; null where nobody offers its kind. */
+/** Builds a dry-run create request, or returns null if the kind is not served. */
 export function creation(
   { id, object }: CorpusObject,
   namespace: string,

@@ -8,12 +8,11 @@ import { fieldsOf, listOf, textOf } from './json.ts'
 import type { Base } from './recording.ts'
 import { worldOf } from './worlds.ts'
 
-/** What admission objects said of requests of their own rules. */
 export interface Explained {
-  /** Where something was not told, in words. */
+  /** Describes each step or expression that has no explanation. */
   readonly mute: readonly string[]
   readonly traces: number
-  /** Steps that did something. */
+  /** The number of admission steps that matched. */
   readonly matched: number
 }
 
@@ -22,7 +21,7 @@ const namespaces: readonly KubeObject[] = [
   { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'shop' } },
 ]
 
-/** Each admission object beside its own bindings or policies, for requests that its rules name. */
+/** Traces requests matching each admission object's rules, and checks that every step is explained. */
 export function explained(
   base: Base,
   configured: readonly CorpusObject[],
@@ -77,7 +76,7 @@ function silent(id: string, { steps }: Trace): readonly string[] {
   ])
 }
 
-/** The object with its bindings, or the policy that it binds; a binding is made where there is none. */
+/** Returns the object with its bindings or bound policy. Generates a binding if there is none. */
 function surroundings(
   { object: raw, id }: CorpusObject,
   configured: readonly CorpusObject[],
@@ -121,10 +120,10 @@ interface Asked {
 }
 
 const any: Readonly<Record<string, string>> = { '': 'pods', '*': 'pods', apps: 'deployments' }
-/** Of one object; its rules name the same things again and again. */
+/** A per-object limit, since rules tend to be repetitive. */
 const mostAsked = 24
 
-/** Requests that the rules of objects name; where nobody serves their kind, one that is served like it. */
+/** Derives request targets from the objects' rules. Unserved resources get a fake discovery entry. */
 function asked(objects: readonly KubeObject[], offered: readonly ResourceInfo[]): readonly Asked[] {
   const rules = objects.flatMap(({ spec, webhooks }) => [
     ...listOf(webhooks).flatMap(webhook => listOf(fieldsOf(webhook).rules)),
@@ -170,7 +169,7 @@ function operationsOf(operations: unknown): readonly Asked['operation'][] {
   return found.length === 0 ? ['CREATE'] : found
 }
 
-/** Objects of the corpus of that kind, and one that is bare; null stands for content that is not known. */
+/** Returns null (unknown content), a minimal object, and up to two corpus objects of the kind. */
 function objectsFor(info: ResourceInfo, corpus: readonly CorpusObject[]): readonly (JsonObject | null)[] {
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`
   const found = corpus.filter(

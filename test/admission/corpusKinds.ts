@@ -2,15 +2,15 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { CorpusObject } from './corpus.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
-/** Bytes of a definition beyond which a server is not asked to serve its kind: that takes seconds. */
+/** Larger CRDs are skipped because they take seconds to become served. */
 const largest = 300_000
 
-/** Definitions of the corpus that a server can serve. */
+/** Returns the corpus CRDs that can be installed. */
 export function definitionsOf(corpus: readonly CorpusObject[]): readonly KubeObject[] {
   const found = corpus
     .map(({ object }) => object)
     .filter(({ kind, apiVersion }) => `${apiVersion} ${kind}` === wanted)
-    // A type of its own project’s tests with every field of a definition, which contradict each other.
+    // Skips an upstream test fixture that sets every CRD field, with contradictory values.
     .filter(({ spec }) => listOf(fieldsOf(spec).versions).every(isVersion))
     .filter(object => JSON.stringify(object).length < largest)
     .map(withoutWebhook)
@@ -21,14 +21,14 @@ const wanted = 'apiextensions.k8s.io/v1 CustomResourceDefinition'
 
 const isVersion = (version: unknown): boolean => /^v\d/.test(textOf(fieldsOf(version).name))
 
-/** Nobody would answer its conversions; one version is all that is asked for. */
+/** Removes the conversion webhook, which is not running in tests. */
 function withoutWebhook(object: KubeObject): KubeObject {
   const { conversion: _, ...spec } = fieldsOf(object.spec)
   const { status: __, ...rest } = object
   return { ...rest, spec }
 }
 
-/** Objects of defined kinds, from bare ones to ones that are wrong throughout. */
+/** Generates custom resources for each CRD, ranging from empty to thoroughly invalid. */
 export function customObjects(definitions: readonly KubeObject[]): readonly CorpusObject[] {
   return definitions.flatMap(definition => {
     const { group, names, versions } = fieldsOf(definition.spec)
@@ -45,7 +45,7 @@ export function customObjects(definitions: readonly KubeObject[]): readonly Corp
   })
 }
 
-/** @param isStored false for a version from which the storage drops what its own does not have */
+/** @param isStored false for non-storage versions, whose extra fields are dropped on write */
 const contents = (schema: unknown, isStored: boolean): readonly object[] => {
   const { apiVersion: _, kind: __, metadata: ___, status: ____, ...filled } = fieldsOf(sampleOf(schema, 0))
   return [
@@ -57,7 +57,7 @@ const contents = (schema: unknown, isStored: boolean): readonly object[] => {
   ]
 }
 
-/** Some value that a schema allows as far as types and enumerations go. */
+/** Generates a value that satisfies the schema's types and enums. */
 function sampleOf(schema: unknown, depth: number): unknown {
   const { type, properties, items, enum: listed, default: filled, additionalProperties } = fieldsOf(schema)
   if (filled !== undefined) return filled
@@ -87,7 +87,7 @@ function sampleOf(schema: unknown, depth: number): unknown {
   }
 }
 
-/** The same with values of other types at every third place. */
+/** Replaces roughly every third value with one of the wrong type. */
 function bent(value: unknown, at = { place: 0 }): unknown {
   at.place++
   if (Array.isArray(value)) return value.map(item => bent(item, at))

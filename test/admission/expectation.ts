@@ -1,11 +1,11 @@
 import type { CaseRequest, Expectation } from './case.ts'
 import { missing } from './json.ts'
 
-/** What became of a request, on a server or in the library. */
+/** The outcome of a request, on a real API server or in the simulator. */
 export interface Observed {
-  /** HTTP status; 0 without a reason where the connection was dropped without an answer. */
+  /** The HTTP status; 0 with no reason if the connection was dropped. */
   readonly code: number
-  /** Empty where it was allowed. */
+  /** Empty if the request was allowed. */
   readonly reason: string
   readonly message: string
   readonly warnings: readonly string[]
@@ -15,7 +15,7 @@ export interface Observed {
   readonly calls: readonly ObservedCall[]
 }
 
-/** A call of the webhook server: the last segment of its path, and the request of the review. */
+/** A webhook call: the last segment of its path and its AdmissionRequest. */
 export interface ObservedCall {
   readonly hook: string
   readonly request: Readonly<Record<string, unknown>>
@@ -26,15 +26,12 @@ const isDropped = ({ code, reason }: Observed): boolean => code === 0 && reason 
 const isCall = ({ code, message }: Observed): boolean =>
   code === 500 && message.includes('failed calling webhook')
 
-/**
- * What the library can be expected to say. Of a connection admission decides whether it may be made, and no
- * more: what then comes of it hangs on nodes.
- */
+/** For CONNECT, the simulator predicts only the admission outcome; the rest depends on nodes. */
 export function ofAdmission({ operation, expect }: CaseRequest): Expectation {
   return operation === 'connect' ? { outcome: expect.outcome } : expect
 }
 
-/** Where what was seen is not what is expected, in words; empty where all is. */
+/** Describes each mismatch between the expectation and the observed outcome. */
 export function differences(expected: Expectation, seen: Observed): readonly string[] {
   return [
     ...outcomeDifferences(expected, seen),

@@ -1,4 +1,4 @@
-/** Fields of a value that may be anything; an empty record where it is no object. */
+/** Returns an empty record if the value is not an object. */
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Readonly<Record<string, unknown>>)
@@ -12,7 +12,7 @@ export const textOf = (value: unknown): string => (typeof value === 'string' ? v
 const isFields = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A JSON merge patch (RFC 7386) applied: objects are merged, null removes, all else replaces. */
+/** Applies a JSON merge patch (RFC 7386). */
 export function merged(base: unknown, patch: unknown): unknown {
   if (!isFields(patch)) return patch
   const result = new Map(Object.entries(fieldsOf(base)))
@@ -24,8 +24,8 @@ export function merged(base: unknown, patch: unknown): unknown {
 }
 
 /**
- * Places where `actual` lacks what `wanted` says: fields of an object are a subset, lists are of equal
- * length, and the texts `<absent>` and `<present>` say only whether something is there.
+ * Lists the paths where `actual` does not match `expected`. Objects match as subsets, lists need equal
+ * lengths, and `<absent>` and `<present>` check only for existence.
  */
 export function missing(wanted: unknown, actual: unknown, path = ''): readonly string[] {
   if (wanted === '<absent>')

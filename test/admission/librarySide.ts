@@ -16,10 +16,9 @@ import { fieldManager, sentObject } from './sending.ts'
 import { typeChecked } from './typeChecking.ts'
 import { jsonObject, worldOf } from './worlds.ts'
 
-/** What an unreachable webhook’s call fails with. */
 const refused = 'dial tcp 127.0.0.1:1: connect: connection refused'
 
-/** What the library says of a request that was made on a server, from what the server had then. */
+/** Simulates a recorded request against the cluster state recorded with it. */
 export function observeInLibrary(base: Base, recorded: Recorded): Observed {
   const { operation } = recorded.request
   const calls: ObservedCall[] = []
@@ -32,21 +31,21 @@ export function observeInLibrary(base: Base, recorded: Recorded): Observed {
   return { ...observedOf(decisive), warnings, calls }
 }
 
-/** Of a collection all that were gone through have something to say, the same only once. */
+/** Merges the warnings of all traces, removing duplicates. */
 export const warningsOf = (traces: readonly Trace[]): readonly string[] => [
   ...new Set(traces.flatMap(({ warnings }) => warnings)),
 ]
 
 /**
- * Whether the deletion of a collection goes on without a word where one of its objects is refused: that one is
- * taken to be gone already, whoever says that it is not found. Source: apiserver, registry/generic/registry/store.go.
+ * deletecollection ignores NotFound errors for individual objects, whatever their source. See apiserver's
+ * registry/generic/registry/store.go.
  */
 export function isPassedOver({ request }: Recorded, { status }: Trace): boolean {
   if (request.operation !== 'deletecollection' || status === null) return false
   return status.reason === 'NotFound' || (status.code === 404 && !otherReasons.has(status.reason))
 }
 
-/** Reasons that say more than the code 404. Source: apimachinery, api/errors/errors.go. */
+/** Known reasons take precedence over a 404 code. Source: apimachinery, api/errors/errors.go. */
 const otherReasons: ReadonlySet<string> = new Set([
   ...['Unauthorized', 'Forbidden', 'AlreadyExists', 'Conflict', 'Gone', 'Invalid', 'ServerTimeout'],
   ...['Timeout', 'TooManyRequests', 'BadRequest', 'MethodNotAllowed', 'NotAcceptable'],
@@ -54,8 +53,8 @@ const otherReasons: ReadonlySet<string> = new Set([
 ])
 
 /**
- * The ways that the library sees a request go; of a collection one for each object.
- * @param calls takes up the calls of the test’s webhook server
+ * Returns one trace, or one per object for deletecollection.
+ * @param calls receives the simulated webhook calls
  */
 export function tracesOf(base: Base, recorded: Recorded, calls: ObservedCall[] = []): readonly Trace[] {
   let traced: TraceRequest | undefined
@@ -67,7 +66,7 @@ export function tracesOf(base: Base, recorded: Recorded, calls: ObservedCall[] =
     traced = each
     const trace = traceRequest(each, world)
     traces.push(trace)
-    // The objects of a collection are deleted one after another, until one is refused.
+    // deletecollection stops at the first denied object.
     if (trace.verdict === 'denied' && !isPassedOver(recorded, trace)) break
   }
   return traces
@@ -104,7 +103,7 @@ const nothing: Observed = {
   calls: [],
 }
 
-/** A verdict that is neither yes nor no has the code 0, which no expectation is met by. */
+/** An inconclusive verdict gets code 0, which matches no expectation. */
 export function observedOf(trace: Trace): Observed {
   const { status, verdict, warnings, auditAnnotations } = trace
   const open = { code: 0, reason: verdict, message: whyOpen(trace) }
@@ -177,7 +176,7 @@ const operations = {
   connect: { operation: 'CONNECT', verb: 'create', options: '' },
 } as const
 
-/** The request as admission sees it; of a collection one for each object. */
+/** Returns one admission request, or one per object for deletecollection. */
 function requestsOf(base: Base, recorded: Recorded, world: World): readonly TraceRequest[] {
   const { request, stored } = recorded
   if (request.operation === 'deletecollection')
@@ -261,7 +260,7 @@ function kindOf(
   return { group, version, kind: info?.kind ?? '' }
 }
 
-/** Reads do not go through admission: the authorizer alone decides, and of a policy its types are checked. */
+/** Reads skip admission, so only authorization and policy type checking apply. */
 function read(base: Base, recorded: Recorded, world: World): Observed {
   const { request, stored } = recorded
   const { group, version, resource, subresource = '', namespace = '', as, query = {} } = request

@@ -12,13 +12,12 @@ import { send, statusOf } from './sending.ts'
 import type { ApiServer, ServerAnswer } from './server.ts'
 import { inParallel, until, type Writer } from './writing.ts'
 
-/** Milliseconds between two tries of a request, and after policies were touched. */
 const betweenTries = 300
 const untilOrderedAnew = 1200
-/** Tries after objects were changed that the request hangs on, where the case says nothing. */
+/** The default number of attempts for a request that depends on freshly written objects. */
 const triesAfterChange = 10
 
-/** Runs all variants of cases beside each other on one control plane. */
+/** Runs all case variants concurrently against one real control plane. */
 export class RealSide {
   readonly #cluster: Cluster
   readonly #server: ApiServer
@@ -42,7 +41,7 @@ export class RealSide {
     return recorded.flat()
   }
 
-  /** Policies and webhooks come last, once all that they may act on is there. */
+  /** Writes policies and webhooks last, after the objects they might affect. */
   async #setUp(variants: readonly Variant[]): Promise<void> {
     await inParallel(variants, 8, async ({ id, setup, webhookAnswers = {}, wait = [] }) => {
       for (const [hook, answer] of Object.entries(webhookAnswers))
@@ -80,7 +79,7 @@ export class RealSide {
     return recorded
   }
 
-  /** The object that is asked about as it is before the request; a list where all are. */
+  /** Reads the target object before the request, or the whole list for deletecollection. */
   async #stored(request: CaseRequest): Promise<unknown> {
     if (request.operation === 'create' || request.operation === 'connect') return null
     if (request.operation === 'deletecollection')
@@ -129,7 +128,7 @@ export class RealSide {
     await sleep(untilOrderedAnew)
   }
 
-  /** The objects as the server has them, with the accounts of their namespaces and the schemas of their kinds. */
+  /** Reads back the stored objects, their namespaces' accounts, limits and quotas, and CRD schemas. */
   async #readBack(written: readonly KubeObject[]): Promise<Pick<Recorded, 'objects' | 'documents'>> {
     const paths = new Set<string>()
     for (const object of written) {
@@ -151,7 +150,7 @@ export class RealSide {
     return { objects, documents: await this.#documentsOf([...new Set(custom)]) }
   }
 
-  /** Schemas of custom kinds are published a moment after the kinds are served. */
+  /** A CRD's schema is published shortly after the CRD is served. */
   async #documentsOf(versions: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
     if (versions.length === 0) return {}
     for (let left = 20; ; left--) {
@@ -162,7 +161,7 @@ export class RealSide {
   }
 }
 
-/** What a server that panics leaves of a request: a closed connection. */
+/** An API server panic closes the connection; report it as code 0. */
 function unanswered(error: unknown): ServerAnswer {
   if (error instanceof Error && 'code' in error && error.code === 'ECONNRESET')
     return { code: 0, body: '', warnings: [], auditId: '' }

@@ -6,24 +6,24 @@ import type { WebhookAnswer } from '../cluster/harness/index.ts'
 import type { CaseRequest } from './case.ts'
 import type { Observed } from './expectation.ts'
 
-/** A server as it was before anything of a test was there. */
+/** The API server's state before any test objects are written. */
 export interface Base {
   readonly minor: number
   readonly user: Subject
   readonly resources: readonly ResourceInfo[]
   readonly objects: readonly KubeObject[]
-  /** OpenAPI v3 by group and version as in `apiVersion`. */
+  /** OpenAPI v3 documents, keyed by `apiVersion`. */
   readonly documents: Readonly<Record<string, unknown>>
 }
 
-/** One request with all that the library needs to trace it, and what the server did. */
+/** A request, the state needed to simulate it, and the API server's actual response. */
 export interface Recorded {
   /** `case/variant/request`. */
   readonly id: string
   readonly request: CaseRequest
-  /** As the server had it when the request was made: null where there was none. */
+  /** The target object at the time of the request; null if it did not exist. */
   readonly stored: unknown
-  /** Objects beside those of the base. */
+  /** Objects in addition to those in the base state. */
   readonly objects: readonly KubeObject[]
   readonly documents: Readonly<Record<string, unknown>>
   readonly answers: Readonly<Record<string, WebhookAnswer>>
@@ -39,7 +39,7 @@ export interface Recording {
 
 const folder = join(import.meta.dirname, '../../test-results/admission')
 
-/** Keeps what was seen, so that the library can be held against it again without a server. */
+/** Saves a recording so that it can be replayed without an API server. */
 export function keepRecording(name: string, recording: Recording): void {
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(recording))

@@ -1,7 +1,7 @@
 /**
- * Holds the library against what a server did, as the live tests have kept it, without a server:
- *   node test/admission/replay.ts cases [CASE]        after test/live/admissionCases.test.ts
- *   node test/admission/replay.ts fuzz [fuzz/fzN/rM]  after test/live/admissionFuzz.test.ts
+ * Compares the simulator with responses recorded by the live tests. Needs no API server.
+ * node test/admission/replay.ts cases [CASE] (after admissionCases.test.ts)
+ * node test/admission/replay.ts fuzz [fuzz/fzN/rM] (after admissionFuzz.test.ts)
  */
 import { differences, ofAdmission } from './expectation.ts'
 import { disagreement } from './fuzz/compare.ts'

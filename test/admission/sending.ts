@@ -4,15 +4,13 @@ import { fieldsOf, merged, textOf } from './json.ts'
 import type { ApiServer, CallOptions, ServerAnswer } from './server.ts'
 import { until } from './writing.ts'
 
-/** A request, whatever is expected of it. */
 type Asked = Omit<CaseRequest, 'expect'>
 
-/** Who writes, in `managedFields` and in options. */
 export const fieldManager = 'cases'
 
 /**
- * The object that an update or a patch comes to: as given, or merged into the stored one.
- * @param stored null where there is none
+ * Returns the object that results from an update or patch.
+ * @param stored null if the object does not exist
  */
 export function sentObject(request: Asked, stored: unknown): unknown {
   if (request.replaceFrom !== undefined) return merged(stored, request.replaceFrom)
@@ -20,7 +18,7 @@ export function sentObject(request: Asked, stored: unknown): unknown {
   return request.object ?? null
 }
 
-/** Sends the request of a case. Mutating policies load new CRDs every 5 seconds, and answer 503 until then. */
+/** Retries on 503, which mutating policies return for up to 5 seconds after a CRD is added. */
 export function send(server: ApiServer, request: Asked): Promise<ServerAnswer> {
   return until(
     'the schema for mutating policies',
@@ -79,7 +77,7 @@ async function sendOnce(server: ApiServer, request: Asked): Promise<ServerAnswer
   }
 }
 
-/** Message and reason of an answer that is a Status; empty for any other. */
+/** Extracts the Status details of an error response. All fields are empty on success. */
 export function statusOf({ code, body }: ServerAnswer): {
   readonly reason: string
   readonly message: string

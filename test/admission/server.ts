@@ -10,10 +10,10 @@ import { fieldsOf, listOf, textOf } from './json.ts'
 
 export interface ServerAnswer {
   readonly code: number
-  /** Decoded where it is JSON, else its text. */
+  /** Parsed JSON, or else the raw text. */
   readonly body: unknown
   readonly warnings: readonly string[]
-  /** Names the request in the audit log. */
+  /** The request's ID in the audit log. */
   readonly auditId: string
   /** The UIDs of the FlowSchema and the priority level that served the request. */
   readonly flow?: readonly string[]
@@ -21,7 +21,7 @@ export interface ServerAnswer {
 
 export interface CallOptions {
   readonly body?: unknown
-  /** `application/json` where absent. */
+  /** The content type. Defaults to `application/json`. */
   readonly type?: string
   readonly query?: Readonly<Record<string, string>>
   readonly accept?: string
@@ -29,10 +29,10 @@ export interface CallOptions {
   readonly as?: { readonly user: string; readonly groups?: readonly string[] }
 }
 
-/** The token of a user with all rights, which the test cluster knows. */
+/** The test cluster's static admin token. */
 const adminToken = 'admin-token'
 
-/** Plain requests to a control plane, with nothing of the product in between. */
+/** A minimal API client that bypasses Gatehouse's own client. */
 export class ApiServer {
   readonly #cluster: Cluster
   readonly #agent: Agent
@@ -81,19 +81,19 @@ export class ApiServer {
     })
   }
 
-  /** What the webhook server at `url` was asked below a path, oldest first. */
+  /** Returns the requests that the webhook server received under `path`, oldest first. */
   async webhookCalls(url: string, path: string): Promise<readonly WebhookRecord[]> {
     const { body } = await this.#request('GET', `${url}/_requests?path=${encodeURIComponent(path)}`, {})
     return listOf(body) as readonly WebhookRecord[]
   }
 
-  /** The object or list at a path; null where there is none. */
+  /** Returns null unless the response is 200. */
   async read(path: string): Promise<KubeObject | null> {
     const { code, body } = await this.call('GET', path)
     return code === 200 ? (body as KubeObject) : null
   }
 
-  /** All objects of a list, which says nothing of kind and version for each. */
+  /** Lists objects, filling in the `apiVersion` and `kind` that list items omit. */
   async list(path: string): Promise<readonly KubeObject[]> {
     const { code, body } = await this.call('GET', path)
     if (code !== 200) return []
@@ -103,7 +103,6 @@ export class ApiServer {
     )
   }
 
-  /** What the server offers. */
   async resources(): Promise<readonly ResourceInfo[]> {
     const documents = await Promise.all(
       ['/api', '/apis'].map(path => this.call('GET', path, { accept: aggregatedAccept })),
@@ -111,7 +110,6 @@ export class ApiServer {
     return markPreferred(documents.flatMap(({ body }) => readAggregated(body).resources))
   }
 
-  /** Who the requests are made as. */
   async whoAmI(): Promise<Subject> {
     const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }
     const { body } = await this.call('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {
@@ -125,7 +123,7 @@ export class ApiServer {
     }
   }
 
-  /** Annotations that the server put on a request in its audit log. */
+  /** Waits for the request's audit event and returns its annotations. */
   async auditOf({ auditId }: ServerAnswer): Promise<Readonly<Record<string, string>>> {
     for (let left = 20; this.#audit !== null && left > 0; left--) {
       const found = this.#audit.annotations(auditId)
@@ -148,7 +146,7 @@ function decoded(text: string): unknown {
   }
 }
 
-/** Texts of `Warning` headers, which are quoted as in RFC 7234. */
+/** Parses RFC 7234 `Warning` headers. */
 function warningsOf(headers: readonly string[]): readonly string[] {
   return headers.flatMap((name, at) => {
     if (at % 2 === 1 || name.toLowerCase() !== 'warning') return []
@@ -159,7 +157,7 @@ function warningsOf(headers: readonly string[]): readonly string[] {
   })
 }
 
-/** An audit log that grows while it is read. */
+/** Incrementally reads a growing audit log. */
 class AuditTrail {
   readonly #file: string
   readonly #annotations = new Map<string, Readonly<Record<string, string>>>()

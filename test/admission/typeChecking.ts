@@ -2,7 +2,7 @@ import type { World } from '#shared/apiserver/request/types.ts'
 import { declareSchema, PolicyCompiler, providerOf, readSchema } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 
-/** A validating policy with the `status` that checking its types comes to; anything else as it is. */
+/** Adds `status.typeChecking` to a ValidatingAdmissionPolicy. Returns other objects unchanged. */
 export function typeChecked(object: unknown, world: World): unknown {
   const { kind, metadata, spec } = fieldsOf(object)
   if (kind !== 'ValidatingAdmissionPolicy') return object

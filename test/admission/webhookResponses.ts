@@ -80,7 +80,7 @@ const targets = [
   },
 ]
 
-/** One namespace and webhook configuration. Each webhook answers only the object that is named after it. */
+/** One namespace and webhook configuration. Each webhook matches only the object named after it. */
 function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Ignore'): Variant {
   const id = `responses-${phase}-${failurePolicy}`.toLowerCase()
   const prefix = phase === 'Mutating' ? 'm' : 'v'

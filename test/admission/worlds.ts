@@ -13,7 +13,7 @@ export interface WorldParts {
   readonly webhookAnswer: (call: WebhookCall) => WebhookAnswer | null
 }
 
-/** A cluster of which everything is known: what a server had, and what it published of its kinds. */
+/** Builds a fully loaded `ClusterState` from recorded objects and OpenAPI documents. */
 export function worldOf({ base, objects, documents, now, webhookAnswer }: WorldParts): World {
   const all = latest([...base.objects, ...objects])
   const byKind = Map.groupBy(all, object => `${groupVersionOf(object.apiVersion).group}/${object.kind}`)
@@ -48,7 +48,7 @@ export function worldOf({ base, objects, documents, now, webhookAnswer }: WorldP
   return world
 }
 
-/** The last of those that stand for the same object. */
+/** Keeps only the last version of each object. */
 function latest(objects: readonly KubeObject[]): readonly KubeObject[] {
   const found = new Map<string, KubeObject>()
   for (const object of objects) {
@@ -58,13 +58,13 @@ function latest(objects: readonly KubeObject[]): readonly KubeObject[] {
   return [...found.values()]
 }
 
-// Versions of custom kinds without a conversion differ in their name alone.
+// Without a conversion webhook, custom resource versions differ only in `apiVersion`.
 function inVersion(object: KubeObject, group: string, version: string): KubeObject {
   const apiVersion = group === '' ? version : `${group}/${version}`
   return object.apiVersion === apiVersion ? object : { ...object, apiVersion }
 }
 
-/** Kinds of subresources (Scale, Eviction) stand in the documents of the resources that have them. */
+/** Subresource kinds such as Scale and Eviction appear in their parent resource's document. */
 function schemaOf(kind: GroupVersionKind, documents: Readonly<Record<string, unknown>>): SchemaKnown {
   const own = documents[kind.group === '' ? kind.version : `${kind.group}/${kind.version}`]
   for (const document of [own, ...Object.values(documents)]) {
@@ -82,6 +82,6 @@ function isOfKind(schema: unknown, { group, version, kind }: GroupVersionKind): 
   })
 }
 
-/** JSON as the contract has it; what came from a server is nothing else. */
+/** The cast is safe because API server responses are always JSON. */
 export const jsonObject = (value: unknown): JsonObject | null =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : null

@@ -4,10 +4,9 @@ import { customResources, pathOf, placeOf } from './address.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 import type { ApiServer, ServerAnswer } from './server.ts'
 
-/** How long a write may wait for what it needs, in milliseconds. */
 const patience = 30_000
 
-/** Runs `run` for all items, at most `limit` at a time; results in the order of the items. */
+/** Maps items with at most `limit` calls in flight. Results keep the input order. */
 export async function inParallel<T, R>(
   items: readonly T[],
   limit: number,
@@ -22,7 +21,7 @@ export async function inParallel<T, R>(
   return items.map((_, at) => results.get(at) as R)
 }
 
-/** Repeats until `isDone`, or throws with the last answer in `what`. */
+/** Polls until `isDone`. On timeout, throws with the description and the last result. */
 export async function until<T>(
   what: string,
   ask: () => Promise<T>,
@@ -37,7 +36,7 @@ export async function until<T>(
   }
 }
 
-/** Puts objects on a server as a test wants them: whatever is there is replaced. */
+/** Creates or replaces objects on a test API server. */
 export class Writer {
   readonly #server: ApiServer
   #offered: readonly ResourceInfo[]
@@ -47,12 +46,12 @@ export class Writer {
     this.#offered = offered
   }
 
-  /** What the server offered at first, and kinds that were defined since. */
+  /** The initially served resources, plus those of CRDs written since. */
   get offered(): readonly ResourceInfo[] {
     return this.#offered
   }
 
-  /** @throws when the server refuses it for more than a while */
+  /** @throws if the object is invalid, or is still rejected after the timeout */
   async put(object: KubeObject): Promise<void> {
     if (object.kind === 'CustomResourceDefinition')
       this.#offered = [...this.#offered, ...customResources([object])]
@@ -68,7 +67,7 @@ export class Writer {
         body: { ...object, metadata: { ...object.metadata, resourceVersion } },
       })
     }
-    // A custom kind is not served at once, a namespace not known at once.
+    // New CRDs and namespaces take a moment to become usable.
     const { code, body } = await until(
       `${object.kind} ${name}`,
       write,
@@ -78,7 +77,6 @@ export class Writer {
     if (object.kind === 'CustomResourceDefinition') await this.#established(pathOf(place))
   }
 
-  /** Removes it, if it is there. */
   async remove(object: KubeObject): Promise<void> {
     const place = placeOf(object, this.#offered)
     if (place !== null) await this.#server.call('DELETE', pathOf(place))

@@ -42,8 +42,8 @@ export function roleEdit(count: number) {
 }
 
 /**
- * Five bindings and five Pods in each namespace. Two subjects reach its administrator, in one step and in two. Two
- * more can read Secrets but have no path, so the search never finishes with them.
+ * Five bindings and five Pods per namespace. Two subjects can escalate to its administrator, in one and two
+ * steps. Two more can read Secrets but have no path, so they stay in the search.
  */
 export function escalationCluster(count: number) {
   const namespaces = range(count / 5).map(index => `team-${index}`)

@@ -51,7 +51,7 @@ const configuration = (kind: string, name: string, count: number): KubeObject =>
   })),
 })
 
-/** The inventories of 200 webhooks and of 50 policies with 100 bindings, in 200 namespaces. */
+/** Measures inventories of 200 webhooks, and 50 policies with 100 bindings, over 200 namespaces. */
 export function benchAdmission(): Promise<void> {
   const snapshot = {
     configurations: {

@@ -23,8 +23,8 @@ const created = (name: string, over: object = {}) => ({
 const group = 'admissionregistration.k8s.io/v1'
 
 /**
- * One object against 200 webhooks and 50 policies, and 10,000 objects against 50 policies, on a dump by the
- * product's own path; with what main did meanwhile, and how fast an audit ends that is cancelled.
+ * Measures tracing one object against 200 webhooks and 50 policies, and auditing 10,000 objects against 50
+ * policies, on a snapshot. Also reports main-process stalls and cancellation time.
  */
 export function benchAudit(): Promise<void> {
   return withFolder(async folder => {
@@ -157,7 +157,7 @@ function deployment(at: number, replicas: number): object {
   }
 }
 
-/** What policies usually ask: labels, replicas, images, resources. */
+/** Typical policy checks: labels, replicas, images and resources. */
 const expressions = [
   'has(object.metadata.labels) && "team" in object.metadata.labels',
   'object.spec.replicas <= 5',

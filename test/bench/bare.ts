@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 
-/** Rows and cells of a grid, as many as stand on the product's page. */
 export interface Shape {
   readonly rows: number
   /** Widths of the columns in pixels. */
@@ -9,7 +8,7 @@ export interface Shape {
   readonly height: number
 }
 
-/** What the grid of the active view is made of. */
+/** Measures the grid in the active view. */
 export function shapeOf(page: Page): Promise<Shape> {
   return page.evaluate(() => {
     const grid = document.querySelector('[data-view-active] [role="grid"]')
@@ -24,10 +23,7 @@ export function shapeOf(page: Page): Promise<Shape> {
   })
 }
 
-/**
- * Turns an empty page into one that shows so many rows of plain cells, and pages through them by
- * the same key: what a browser needs at least for the texts of a page.
- */
+/** Renders a plain DOM grid of the same shape that handles PageDown, as a baseline for paint cost. */
 export function makeBare(page: Page, shape: Shape): Promise<void> {
   return page.evaluate(({ rows, columns, rowHeight, height }) => {
     const style = document.createElement('style')

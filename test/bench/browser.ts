@@ -1,23 +1,23 @@
 import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test'
 import { launchOptions } from '../../build/chromium.ts'
 
-/** Headless Chromium with the switches of the end-to-end tests. */
+/** Launches headless Chromium with the same flags as the end-to-end tests. */
 export function launchBrowser(): Promise<Browser> {
   return chromium.launch(launchOptions)
 }
 
-/** What a page records about itself. Times in milliseconds of the page's clock. */
+/** Measurements collected in the page, in milliseconds on the page's clock. */
 interface Recorded {
-  /** Lengths of tasks over 50 ms. */
+  /** Durations of tasks over 50 ms. */
   longTasks: number[]
-  /** From each key press to the frame that shows its effect. */
+  /** Latency from each key press to the next paint. */
   keys: number[]
-  /** When the last click, or key press, was made. */
+  /** The time of the last click or key press. */
   lastInput: number
-  /** Between animation frames, while `framesOn`. */
+  /** Animation frame intervals, recorded while `framesOn` is set. */
   frames: number[]
   framesOn: boolean
-  /** Resolves with the time at which what `claim` says of the page was on screen. */
+  /** Resolves with the time of the first paint at which `predicate` is true. */
   painted(claim: () => boolean): Promise<number>
 }
 
@@ -27,7 +27,7 @@ declare global {
   }
 }
 
-/** A page of its own profile that records itself from its first line on. */
+/** Opens an instrumented page in a fresh browser context. */
 export async function openPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1600, height: 1000 } })
   const page = await context.newPage()
@@ -35,7 +35,7 @@ export async function openPage(browser: Browser): Promise<Page> {
   return page
 }
 
-/** Runs in the page: must stand alone. */
+/** Runs in the page, so it cannot reference outer variables. */
 function record(): void {
   // A message posted from an animation frame is delivered after that frame was drawn.
   const afterPaint = (run: () => void): void => {
@@ -89,8 +89,8 @@ function record(): void {
 }
 
 /**
- * Answers when rows of the active view's grid are painted; all of them when `count` is given.
- * @param label of the grid; empty for any
+ * Resolves with the paint time once the active grid has rows, or exactly `count` rows if given.
+ * @param label the grid's accessible name; empty for any grid
  */
 export function paintedRows(page: Page, label: string, count: number | null): Promise<number> {
   return page.evaluate(
@@ -112,10 +112,7 @@ export function lastInput(page: Page): Promise<number> {
   return page.evaluate(() => window.bench.lastInput)
 }
 
-/**
- * Opens a context at its namespaces, so that no pod is read yet, and waits until its kinds are
- * known.
- */
+/** Opens a context on the Namespaces list, so no pods are loaded yet, and waits for discovery. */
 export async function openContext(page: Page, file: string, name: string): Promise<void> {
   const place = `#/c/${encodeURIComponent(`${file}#${name}`)}/l/core/v1/namespaces`
   await page.getByRole('grid', { name: 'Contexts' }).waitFor()
@@ -128,12 +125,12 @@ export async function openContext(page: Page, file: string, name: string): Promi
   await kindLink(page, 'Pods').waitFor()
 }
 
-/** The link of a kind in the navigation of the context. */
+/** Locates a kind's link in the sidebar. */
 export function kindLink(page: Page, title: string) {
   return page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: title }).first()
 }
 
-/** Heap of the page in bytes after a collection. */
+/** Returns the page's heap size in bytes after garbage collection. */
 export async function pageHeap(page: Page): Promise<number> {
   const session: CDPSession = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
@@ -147,7 +144,7 @@ export function pause(milliseconds: number): Promise<void> {
   return new Promise(resolve => setTimeout(resolve, milliseconds))
 }
 
-/** Opens the product on a kubeconfig's context "crowd" and its list of so many pods, painted. */
+/** Opens the `crowd` context and waits until its list of `count` pods is painted. */
 export async function showPods(
   page: Page,
   address: string,
@@ -156,16 +153,16 @@ export async function showPods(
 ): Promise<void> {
   await page.goto(address)
   await openContext(page, kubeconfig, 'crowd')
-  // Under churn a replaced pod is gone for an instant, so the count is met now and then.
+  // Under churn, replaced pods briefly disappear, so the count matches only intermittently.
   const shown = paintedRows(page, 'Pods', count)
   await kindLink(page, 'Pods').click()
   await shown
 }
 
-/** Between two key presses, in milliseconds: a held-down key repeats about as fast. */
+/** Roughly the repeat rate of a held key. */
 const keyEvery = 100
 
-/** Mostly one row down, sometimes back up or a page on. */
+/** Moves down the list, with an occasional move up or PageDown. */
 export async function pressKeys(page: Page, seconds: number): Promise<void> {
   const end = Date.now() + seconds * 1000
   for (let index = 1; Date.now() < end; index++) {

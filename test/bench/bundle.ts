@@ -5,7 +5,7 @@ import { report } from './figures.ts'
 
 const renderer = join(import.meta.dirname, '../../dist/renderer')
 
-/** Bytes, compressed as by gzip, that the page needs before it can paint, and all there are. */
+/** Reports the gzipped size of the first-paint assets and of the whole bundle. */
 export async function benchBundle(): Promise<void> {
   const page = await readFile(join(renderer, 'index.html'), 'utf8')
   const named = [...page.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css))"/g)].map(match => match[1] ?? '')

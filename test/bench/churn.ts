@@ -6,7 +6,7 @@ import { type Folder, startCrowd, startMeasured, withFolder } from './product.ts
 const changesPerSecond = 1000
 const sizes = [1000, 10_000] as const
 
-/** Keys pressed in a list that changes a thousand times a second. */
+/** Measures input latency in a list that receives 1,000 changes per second. */
 export function benchChurn(seconds = 20): Promise<void> {
   return withFolder(folder => measureSizes(folder, seconds))
 }
@@ -54,7 +54,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
   }
 }
 
-/** The rate that the status line tells: the changes did come. */
+/** Reads the change rate from the status bar, to confirm that the changes arrived. */
 async function changesShown(page: Page): Promise<number> {
   const pace = page.getByText(/changes?\/s/).first()
   const text = (await pace.count()) === 0 ? '' : await pace.textContent()

@@ -4,7 +4,7 @@ import { fromJson } from '#shared/cel/values/json.ts'
 import { showValue } from '#shared/cel/values/show.ts'
 import { isError } from '#shared/cel/values/value.ts'
 
-/** An environment of the language alone, with a variable `object` of any type. */
+/** An environment with no Kubernetes libraries and one dynamic variable, `object`. */
 export const plainEnvironment = (minor = 36): Environment =>
   new Environment({
     minor,
@@ -13,7 +13,6 @@ export const plainEnvironment = (minor = 36): Environment =>
     provider: { findStruct: () => undefined, findField: () => undefined },
   })
 
-/** Evaluates on an object. */
 export function evaluateOn(
   compiled: Compiled,
   object: unknown,
@@ -26,7 +25,7 @@ export function evaluateOn(
   })
 }
 
-/** What becomes of an expression: its value in words, or its error after `!`. */
+/** Returns the formatted value, or the error message prefixed with `!`. */
 export function outcome(source: string, object: unknown = null, minor = 36): string {
   const compiled = plainEnvironment(minor).compile(source)
   if (compiled.issues.length > 0) return `!${compiled.message}`

@@ -2,12 +2,12 @@ import { celTokens } from '#shared/admission/model/celTokens.ts'
 import type { KindSchema, KnownFunction } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
-/** What an expression may use. */
+/** The names and schemas available to an expression. */
 export interface CompletionSources {
   readonly functions: readonly KnownFunction[]
-  /** Of `object` and `oldObject`; null where no kind is chosen, or its schema is not read. */
+  /** The schema of `object` and `oldObject`. Null if no kind is selected or the schema is not loaded. */
   readonly schema: KindSchema | null
-  /** Of `params`; null where the policy names no kind of parameter, or its schema is not read. */
+  /** The schema of `params`. Null if the policy has no paramKind or the schema is not loaded. */
   readonly params: KindSchema | null
   /** Names of the policy's own variables. */
   readonly variables: readonly string[]
@@ -21,21 +21,21 @@ export interface Suggestion {
 }
 
 export interface Suggestions {
-  /** Offset in the text that was given from which on the label stands. */
+  /** The offset in the input where the completion starts. */
   readonly from: number
   readonly options: readonly Suggestion[]
 }
 
-/** So much of the text before the cursor is looked at, in characters. */
+/** The number of characters before the cursor to tokenize. */
 const longestLook = 4000
 
-/** What may stand at the end of a text, which is the expression up to the cursor. */
+/** Returns completions, given the expression text up to the cursor. */
 export function suggestionsFor(text: string, sources: CompletionSources): Suggestions | null {
   const cut = Math.max(0, text.length - longestLook)
   const tokens = celTokens(text.slice(cut)).filter(({ type }) => type !== 'space' && type !== 'comment')
   const last = tokens.at(-1)
   if (last === undefined) return { from: text.length, options: atStart(sources, []) }
-  // Within a text nothing is known, and a number is no name.
+  // There is nothing to complete in literals or comments.
   if (last.type === 'string' || last.type === 'comment' || last.type === 'number') return null
   const isName = /^[A-Za-z_]/.test(last.text) && text.endsWith(last.text)
   const before = isName ? tokens.slice(0, -1) : tokens
@@ -50,7 +50,7 @@ export function suggestionsFor(text: string, sources: CompletionSources): Sugges
   return { from, options: membersOf(node, sources) }
 }
 
-/** What is known of a value: fields with their schemas, or only of which type it is. */
+/** The inferred type of a value. */
 type ValueNode =
   | { readonly type: 'schema'; readonly schema: Mapping; readonly set: KindSchema }
   | { readonly type: 'record'; readonly fields: ReadonlyMap<string, string> }
@@ -110,7 +110,7 @@ function asSuggestion({ name, signature }: KnownFunction): Suggestion {
   return { label: name, detail: signature, info: '', kind: 'function' }
 }
 
-/** Variables of the macros that are open at the end, the innermost last, with the words they go through. */
+/** Returns the variables of unclosed macros, innermost last, with the tokens before each macro call. */
 function loopVariables(
   words: readonly string[],
 ): readonly { readonly name: string; readonly list: readonly string[] }[] {
@@ -133,7 +133,7 @@ function loopVariables(
 const loopMacros = new Set(['all', 'exists', 'exists_one', 'existsOne', 'map', 'filter'])
 const deepest = 8
 
-/** The value of the longest path at the end of some words. */
+/** Infers the type of the longest path at the end of the tokens. */
 function nodeOf(words: readonly string[], sources: CompletionSources, depth: number): ValueNode {
   if (depth > deepest) return unknown
   const [path, start] = pathAtEnd(words)
@@ -145,7 +145,7 @@ function nodeOf(words: readonly string[], sources: CompletionSources, depth: num
   return node
 }
 
-/** `a.b[0].c` at the end of some words as `a`, `b`, `[]`, `c`, with the index of its first word. */
+/** Parses a trailing `a.b[0].c` into `a`, `b`, `[]`, `c`, and returns the index of its first token. */
 function pathAtEnd(words: readonly string[]): readonly [path: readonly string[], start: number] {
   const path: string[] = []
   let at = words.length - 1
@@ -253,7 +253,7 @@ function infoOf(schema: unknown): string {
   return typeof text === 'string' ? text.slice(0, 400) : ''
 }
 
-/** The beginning of the type's name as signatures have it; null where any may be. */
+/** Returns the base type name used in CEL signatures, or null for a dynamic type. */
 function celType({ type, properties, 'x-kubernetes-int-or-string': isEither }: Mapping): string | null {
   if (isEither === true) return null
   const names = new Map([
@@ -268,7 +268,7 @@ function celType({ type, properties, 'x-kubernetes-int-or-string': isEither }: M
   return isMapping(properties) ? 'map' : null
 }
 
-/** A type parameter takes everything. */
+/** `dyn` and type parameters accept any receiver. */
 function fits({ receivers }: KnownFunction, type: string): boolean {
   return receivers.some(
     receiver => receiver === 'dyn' || /^[A-Z]$/.test(receiver) || receiver.split('(')[0] === type,

@@ -1,13 +1,13 @@
 import { type StringField, stringFields } from '#shared/manifest/stringFields.ts'
 
-/** An expression of a policy's YAML and where its characters stand in the text. */
+/** A CEL expression and its location in the YAML text. */
 export interface ExpressionPlace {
-  /** As the engine names it, e.g. `spec.validations[0].expression`. */
+  /** The field path, such as `spec.validations[0].expression`. */
   readonly field: string
   readonly source: string
   readonly start: number
   readonly end: number
-  /** Offset in the text for one in the expression. */
+  /** Maps an offset in the expression to an offset in the YAML text. */
   at(offset: number): number
 }
 
@@ -47,7 +47,7 @@ function placeOf(text: string, { field, value, start, end, isBlock }: StringFiel
   return { field, source: value, start: first, end, at: offset => offsets[offset] ?? end }
 }
 
-/** For each character of a value where it stands in the text, whatever indents, folds or quotes it. */
+/** Maps each character of a scalar to its source offset, allowing for indentation, folding and quoting. */
 function aligned(text: string, start: number, end: number, value: string, quote: string): readonly number[] {
   const offsets: number[] = []
   let at = start
@@ -71,7 +71,7 @@ function escapeLength(text: string, at: number, quote: string): number {
   return /^\\(?:x..|u.{4}|U.{8}|[^\r\n])/.exec(text.slice(at, at + 10))?.[0].length ?? 0
 }
 
-/** An expression that is the whole text. */
+/** Returns the location of a standalone expression. */
 export function wholePlace(text: string): ExpressionPlace {
   return { field: 'expression', source: text, start: 0, end: text.length, at: offset => offset }
 }

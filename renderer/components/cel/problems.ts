@@ -12,7 +12,7 @@ import { type CelScope, type CelSetup, type KindName, matchedKinds } from './tar
 /** Undefined while the schema is loading, and null if there is none. */
 type SchemaLookup = (kind: KindName) => SchemaSet | null | undefined
 
-/** The CEL errors in one document, at their places in the text. */
+/** Returns the CEL errors in one document, with their source ranges. */
 export function celProblems(
   text: string,
   document: number,
@@ -68,7 +68,7 @@ function explainIssue(
   readonly range: { from: number; to: number }
   readonly fix?: ManifestProblem['fix']
 } {
-  // An expression that is written as an alias has no place of its own.
+  // An expression written as a YAML alias has no location of its own.
   if (field !== place.field)
     return { message: `${field}: ${original}`, range: { from: place.start, to: place.end } }
   const message = describeIssue(original, place.source)

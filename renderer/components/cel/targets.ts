@@ -2,7 +2,7 @@ import type { KnownFunction } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionGroup } from '#shared/policy/playground/index.ts'
 
-/** What the editor needs to know about a cluster to check and complete CEL. */
+/** The cluster data needed to check and complete CEL. */
 export interface CelSetup {
   readonly minor: number
   readonly resources: readonly ResourceInfo[]
@@ -14,7 +14,7 @@ export interface KindName {
   readonly kind: string
 }
 
-/** What completion needs to know about one policy or webhook in a text. */
+/** The completion scope of one policy or webhook. */
 export interface CelScope {
   readonly document: number
   readonly prefix: string

@@ -8,11 +8,11 @@ import styles from './VirtualTable.module.css'
 export interface CellContentProps {
   readonly column: string
   readonly cell: Cell | undefined
-  /** A number is a moment, in milliseconds since the epoch, and shown as its age. */
+  /** Treats a number as a timestamp in milliseconds and shows its age. */
   readonly isDate?: boolean | undefined
 }
 
-/** One cell: states as chips, times that tick, everything else as text. */
+/** Renders statuses as chips, timestamps as live ages, and other values as text. */
 export function CellContent({ column, cell, isDate = false }: CellContentProps) {
   if (cell === null || cell === undefined || cell === '') return null
   if (typeof cell === 'object') return <Ticking cell={cell} />

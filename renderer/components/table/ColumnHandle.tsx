@@ -3,29 +3,23 @@ import { narrowest } from './layout.ts'
 import styles from './VirtualTable.module.css'
 
 export interface ColumnHandleProps {
-  /** Of the column. */
   readonly name: string
-  /** Pixels the column takes now. */
+  /** Returns the column's current width in pixels. */
   readonly width: () => number
-  /** While the handle is being pulled. */
+  /** Called continuously during a drag. */
   readonly onPull: (pixels: number) => void
-  /** Null: the column is to fit its content. */
+  /** Null resets the column to fit its content. */
   readonly onResize: (pixels: number | null) => void
 }
 
-/** Pixels of one press of an arrow key, and with Shift. */
 const step = 8
 const largeStep = 40
-/** Widest that a column can be made. Pixels. */
 const widest = 2000
 
-/**
- * The edge of a column: pulled by pointer, moved by the left and right arrow keys, and set back to
- * what fits by a double click or by Enter.
- */
+/** Resizes a column by dragging or with the arrow keys. Double-click or Enter fits it to its content. */
 export function ColumnHandle({ name, width, onPull, onResize }: ColumnHandleProps) {
   const pull = useRef<{ readonly from: number; readonly width: number; last: number } | null>(null)
-  // What the keys have made of it so far: they come faster than the table is laid out. Null: as it stands.
+  // Key presses can outpace layout, so track the requested width. Null means the measured width.
   const [aimed, setAimed] = useState<number | null>(null)
   const now = aimed ?? 0
   const limited = (pixels: number) => Math.round(Math.min(widest, Math.max(narrowest, pixels)))
@@ -57,7 +51,7 @@ export function ColumnHandle({ name, width, onPull, onResize }: ColumnHandleProp
     event.stopPropagation()
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a separator that moves is not a rule
+    // biome-ignore lint/a11y/useSemanticElements: a movable separator cannot be an <hr>
     <div
       className={styles.handle}
       role="separator"

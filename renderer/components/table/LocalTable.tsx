@@ -13,9 +13,9 @@ import { VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'
 export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'renderCell'> {
   readonly label: string
   readonly context: ContextId
-  /** Those of the cells, in their order; `Name` shows the name. */
+  /** One column per cell, in order. The `Name` column shows the row's name. */
   readonly columns: readonly Column[]
-  /** Columns of figures, behind the others. */
+  /** Metric columns, shown after the other columns. */
   readonly figures?: readonly { readonly name: string; readonly description: string }[]
   readonly rows: readonly LocalRow[]
   readonly firstSort: Sort
@@ -26,7 +26,7 @@ export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'ren
 const noFigures: NonNullable<LocalTableProps['figures']> = []
 const nothing = () => undefined
 
-/** The virtual table on rows that are all here: sorted here, with figures among their cells. */
+/** A virtual table over in-memory rows, with client-side sorting and optional metric columns. */
 export function LocalTable(props: LocalTableProps) {
   const { label, context, columns, figures = noFigures, rows, onOpen, onActive } = props
   const [sort, setSort] = useState(props.firstSort)
@@ -74,7 +74,7 @@ export function LocalTable(props: LocalTableProps) {
 const noName = () => ''
 const noColour = () => 0
 
-/** Rows that are as before stay the same objects, so that nothing is drawn again for them. */
+/** Memoized so that unchanged rows are not redrawn. */
 function useSnapshot(
   context: ContextId,
   columns: readonly Column[],

@@ -6,19 +6,18 @@ import type { Drawing } from './drawing.ts'
 import { PaintedFigure } from './PaintedFigure.ts'
 import styles from './VirtualTable.module.css'
 
-/** The nodes that stand in a cell. `own`: those of who shows the table. */
+/** The DOM structure of a cell. */
 type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'own'
 
 /**
- * One cell on screen. Its nodes are made once for what it shows and then written in place: text
- * that stays the same is not touched, so that the browser lays out no more than what changed.
+ * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
+ * which minimizes browser layout work.
  */
 export class PaintedCell {
   readonly element = document.createElement('div')
   #context = ''
   readonly #text = document.createTextNode('')
   readonly #base: string
-  /** The nodes that stand in the cell now. */
   #shape: Shape = 'empty'
   #nodes: readonly ChildNode[] = []
   #className = ''
@@ -83,7 +82,7 @@ export class PaintedCell {
     }
   }
 
-  /** Writes the age anew where there is one and its words changed. */
+  /** Updates the age text, if the cell has one. */
   tick(now: number): void {
     if (this.#age === null) return
     const { head, tail, since, suffix } = this.#age
@@ -92,7 +91,7 @@ export class PaintedCell {
     if (this.#tail !== null) this.#write(this.#tail, words)
   }
 
-  /** A longer text for who points at the cell: the moment of an age, what is cut short in full. */
+  /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
   describe(): void {
     if (this.#shape === 'own') return
     const isCut = this.element.scrollWidth > this.element.clientWidth
@@ -131,7 +130,7 @@ export class PaintedCell {
     this.#inner = null
     this.#innerClass = ''
     this.#look('')
-    // What others put into the cell is theirs to take out.
+    // Remove only this class's nodes. React owns any custom content.
     for (const node of this.#nodes) node.remove()
     this.#nodes = this.#nodesOf(shape)
     this.element.append(...this.#nodes)

@@ -4,13 +4,12 @@ import type { OwnCell } from './ownCells.ts'
 import { PaintedCell } from './PaintedCell.ts'
 import styles from './VirtualTable.module.css'
 
-/** How long a changed row is highlighted, in milliseconds, and in how many steps it fades. */
+/** How long a changed row stays highlighted. */
 const highlight = 600
 const steps = 3
-/** After so many milliseconds a highlight has faded by one step. */
 export const highlightStep = highlight / steps
 
-/** One row on screen, used again for other rows as they scroll by. */
+/** Renders one row. Instances are recycled during scrolling. */
 export class PaintedRow {
   readonly element = document.createElement('div')
   readonly #cells: readonly PaintedCell[]
@@ -36,7 +35,7 @@ export class PaintedRow {
     return this.#own
   }
 
-  /** Shows a row at a place; cells are drawn only where the row or its looks are others. */
+  /** Positions the row, and redraws only the cells whose value or options changed. */
   show(index: number, row: Row | undefined, looks: RowLooks, top: number, id: string, now: number): void {
     if (index !== this.#index) {
       this.#index = index
@@ -69,7 +68,7 @@ export class PaintedRow {
     this.#own = own
   }
 
-  /** Draws the columns of figures anew; the rest stays. */
+  /** Redraws only the metric cells. */
   refigure(now: number): void {
     const looks = this.#looks
     if (looks === null) return
@@ -96,7 +95,7 @@ export class PaintedRow {
     this.element.setAttribute('aria-selected', String(isSelected))
   }
 
-  /** Shows how lately the row changed. True while it has to be asked again. */
+  /** Updates the change highlight. Returns true while it is still fading. */
   fade(now: number, isCalm: boolean): boolean {
     const age = now - (this.#row?.changed ?? 0)
     const fade = isCalm || age < 0 || age >= highlight ? 0 : steps - Math.floor(age / highlightStep)
@@ -112,7 +111,7 @@ export class PaintedRow {
     for (const cell of this.#cells) cell.tick(now)
   }
 
-  /** @param element of a cell of this row */
+  /** @param element One of this row's cell elements. */
   describe(element: Element): void {
     this.#cells.find(cell => cell.element === element)?.describe()
   }

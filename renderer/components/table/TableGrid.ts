@@ -10,12 +10,11 @@ import { RowPool } from './rowPool.ts'
 import { emptySnapshot, type LiveRows, rowAt, type TableSnapshot } from './snapshot.ts'
 import { planWindow, type RowWindow } from './window.ts'
 
-/** What a grid shows and whom it tells. */
 export interface GridView extends RowLooks {
   readonly snapshot: TableSnapshot
-  /** Pixels. */
+  /** In pixels. */
   readonly rowHeight: number
-  /** Widths in pixels that were chosen by hand, by name of column. */
+  /** User-set widths in pixels, by column name. */
   readonly widths: ReadonlyMap<string, number>
   readonly setWindow: (window: RowWindow) => void
   readonly onOpen: (row: Row) => void
@@ -24,17 +23,15 @@ export interface GridView extends RowLooks {
 }
 
 export interface GridPlace {
-  /** What scrolls, has the focus and is the grid. */
+  /** The scrollable, focusable element with the grid role. */
   readonly scroller: HTMLElement
-  /** Holds the rows. */
   readonly body: HTMLElement
-  /** Begins the ids of rows. */
+  /** Prefix for row element IDs. */
   readonly id: string
-  /** Takes the cells that the grid does not draw itself, whenever they are others. */
+  /** Called when the set of custom cells, which React renders, changes. */
   readonly showOwn: (cells: readonly OwnCell[]) => void
 }
 
-/** Ages are looked at again after so many milliseconds. */
 const tick = 1000
 const nothing: GridView = {
   snapshot: emptySnapshot,
@@ -50,9 +47,8 @@ const nothing: GridView = {
 const firstWindow: RowWindow = { start: 0, count: 120 }
 
 /**
- * Draws the window of a view into elements that it writes itself: React draws the frame of the
- * table, but a page of rows is a few hundred cells, and comparing them sixty times a second costs
- * more than writing them.
+ * Renders the visible rows directly to the DOM. React renders only the table's frame, because reconciling
+ * hundreds of cells 60 times a second costs more than writing them.
  */
 export class TableGrid {
   readonly #place: GridPlace
@@ -101,7 +97,6 @@ export class TableGrid {
     this.#pool.clear()
   }
 
-  /** Shows what the page says now. */
   follow(view: GridView): void {
     const before = this.#view
     this.#view = view
@@ -129,13 +124,12 @@ export class TableGrid {
     this.#paint()
   }
 
-  /** True when the key was the grid's own. */
+  /** Returns true if the key was handled. */
   key(press: Press & { readonly key: string }): boolean {
     const outcome = this.#cursor.press(press, this.#snapshot, pageOf(this.#height, this.#view.rowHeight))
     return this.#carryOut(outcome)
   }
 
-  /** A row of the body was pressed. */
   press(element: Element, press: Press): void {
     const row = this.#pool.around(element)
     if (row !== undefined) this.#carryOut(this.#cursor.pressRow(row.index, press, this.#snapshot))
@@ -159,7 +153,7 @@ export class TableGrid {
     return this.#cursor.selected
   }
 
-  /** Pixels a column takes now. */
+  /** Returns the column's current width in pixels. */
   widthOf(column: ShownColumn): number {
     return this.#layout.places[this.#view.columns.indexOf(column)]?.width ?? 0
   }
@@ -182,7 +176,7 @@ export class TableGrid {
 
   #measure(): void {
     const { clientHeight, clientWidth } = this.#place.scroller
-    // A view behind the one in front has no size, and keeps what it shows.
+    // A hidden view has no size. Keep its rows as they are.
     if (clientHeight === 0 || (clientHeight === this.#height && clientWidth === this.#room)) return
     this.#height = clientHeight
     this.#room = clientWidth
@@ -206,7 +200,7 @@ export class TableGrid {
     }
   }
 
-  // Before any row is written: setting the scroll lays out what was.
+  // Call before writing rows, because setting scrollTop forces a layout.
   #scrollTo(index: number): void {
     const top = scrollShowing(index, this.#top, this.#height, this.#view.rowHeight)
     if (top === this.#top) return
@@ -261,7 +255,7 @@ export class TableGrid {
     scroller.style.setProperty('--least', `${this.#layout.width}px`)
   }
 
-  /** Rows that changed lately are highlighted, all of them fading in step. */
+  /** Fades the highlights of all recently changed rows on one shared timer. */
   #fade(now: number): void {
     const isCalm = this.#calm.matches
     let isFading = false
@@ -316,7 +310,7 @@ export class TableGrid {
       this.#cursor.clearSelection()
       this.#paint()
     }
-    // What stands beside the rows follows after them.
+    // Use a transition so that the rows paint before dependent UI re-renders.
     startTransition(() => this.#view.onCursor({ row, selected, clearSelection }))
   }
 }

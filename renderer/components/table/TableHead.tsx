@@ -1,5 +1,5 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by hand
-// biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus and names its active row
+// biome-ignore-all lint/a11y/useSemanticElements: table elements do not support absolutely positioned rows
+// biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant
 
 import { Icon } from '#renderer/components/ui/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
@@ -16,14 +16,14 @@ export interface TableHeadProps {
   readonly columns: readonly ShownColumn[]
   readonly sort: Sort
   readonly onSort: (sort: Sort) => void
-  /** Pixels a column takes now. */
+  /** Returns the column's current width in pixels. */
   readonly widthOf: (column: ShownColumn) => number
-  /** A column is being pulled at. */
+  /** Called while a resize handle is being dragged. */
   readonly onPull: (column: string, pixels: number) => void
   readonly onResize: ((column: string, pixels: number | null) => void) | undefined
 }
 
-/** The head of a table: each column sorts, a second press turns the order around. */
+/** The header row. Clicking a column sorts by it, and clicking again reverses the order. */
 export function TableHead({ columns, sort, onSort, widthOf, onPull, onResize }: TableHeadProps) {
   const keys = keysOf(columns)
   return (

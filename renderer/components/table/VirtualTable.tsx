@@ -1,4 +1,4 @@
-// biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by hand
+// biome-ignore-all lint/a11y/useSemanticElements: table elements do not support absolutely positioned rows
 
 import {
   type KeyboardEvent,
@@ -25,7 +25,7 @@ import styles from './VirtualTable.module.css'
 import type { RowWindow } from './window.ts'
 
 export interface MenuAsked {
-  /** In pixels of the window. */
+  /** Viewport coordinates in pixels. */
   readonly at: { readonly x: number; readonly y: number }
   readonly row: Row
   readonly selected: ReadonlySet<string>
@@ -42,32 +42,32 @@ export interface VirtualTableProps {
   readonly setWindow: (window: RowWindow) => void
   readonly onSort: (sort: Sort) => void
   readonly onOpen: (row: Row) => void
-  /** The active row or the selection changed. */
+  /** Called when the active row or the selection changes. */
   readonly onCursor: (cursor: Cursor) => void
   /**
-   * Keys that the table itself has no use for, with the active row and the selected keys as they are
-   * when it is pressed: `onCursor` tells of them a little later.
+   * Called for keys that the table does not handle. Receives the current row and selection, because
+   * `onCursorChange` is deferred.
    */
   readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
-  /** The menu of the active row is asked for, by the secondary button, Shift+F10, the menu key or `m`. */
+  /** Called on right-click, Shift+F10, the Menu key or `m`. */
   readonly onMenu?: (asked: MenuAsked) => void
   /** Each new object activates the row with this key and scrolls to it. */
   readonly reveal?: { readonly key: string } | undefined
   readonly contextName: (row: Row) => string
   readonly contextColour: (row: Row) => number
-  /** Draws a cell of its own; undefined leaves it to the table. */
+  /** Renders a custom cell. Return undefined for the default rendering. */
   readonly renderCell?: (row: Row, column: ShownColumn) => ReactNode | undefined
-  /** What columns of figures show; the same object as long as the table is of the same rows. */
+  /** The data source for metric columns. Must be stable while the table shows the same rows. */
   readonly figures?: RowFigures | undefined
-  /** Widths in pixels that were chosen by hand, by name of column; the others fit their content. */
+  /** User-set widths in pixels, by column name. Other columns fit their content. */
   readonly widths?: Readonly<Record<string, number>> | undefined
-  /** Takes the width that a column was given by hand; null: it is to fit its content again. Unset: columns have no handles. */
+  /** Called when the user resizes a column, or with null to fit its content. Omit to disable resizing. */
   readonly onResize?: ((column: string, pixels: number | null) => void) | undefined
 }
 
 /**
- * A table of any length on a window of main's rows, as an ARIA grid: the grid has the focus and
- * names the active row, arrows and `j k g G` move it, Space selects, Enter opens.
+ * A virtualized ARIA grid over a window of rows from the main process. Arrow keys and `j k g G` move the
+ * active row, Space selects it, and Enter opens it.
  */
 export function VirtualTable(props: VirtualTableProps) {
   const { columns, label, sort, onSort, onResize } = props
@@ -82,7 +82,7 @@ export function VirtualTable(props: VirtualTableProps) {
   const isRendering = useRef(false)
   useLayoutEffect(() => {
     if (scroller.current === null || body.current === null) return
-    // Cells of their own stand in the same frame as the rows around them.
+    // Render custom cells in the same frame as their rows.
     const showOwn = (cells: readonly OwnCell[]): void => {
       if (isRendering.current) setOwn(cells)
       else flushSync(() => setOwn(cells))
@@ -144,7 +144,7 @@ export function VirtualTable(props: VirtualTableProps) {
         onContextMenu={event => askMenu(event, { x: event.clientX, y: event.clientY })}
         onDoubleClick={event => grid.current?.open(event.target as Element)}
       >
-        {/* Inside of the body for React too, or presses on these cells would pass it by. */}
+        {/* Portals must be React children of the body so that their events bubble to it. */}
         {own.map(({ place, node }) => createPortal(node, place, keyOfPlace(place)))}
       </div>
     </div>
@@ -162,7 +162,7 @@ function belowActiveRow(grid: Element): MenuAsked['at'] {
   return { x: left + 24, y: row?.getBoundingClientRect().bottom ?? top }
 }
 
-/** Widths chosen by hand, with the one that is being pulled at. */
+/** Merges the user-set widths with the width being dragged. */
 function useWidths(
   chosen: Readonly<Record<string, number>> | undefined,
   pulled: { readonly column: string; readonly pixels: number } | null,

@@ -2,7 +2,7 @@ import { formatDuration } from '#renderer/components/ui/index.ts'
 import type { Cell, Column, Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthText } from '#shared/kinds/index.ts'
 
-/** A column as drawn: one of the server's, or the namespace or context that we add. */
+/** A displayed column: either a server column or one that the app adds. */
 export type ShownColumn =
   | {
       readonly type: 'cell'
@@ -10,11 +10,11 @@ export type ShownColumn =
       readonly description: string
       readonly index: number
       readonly isNumber: boolean
-      /** Numbers in it are moments, in milliseconds since the epoch. */
+      /** Numbers are timestamps in milliseconds since the epoch. */
       readonly isDate?: boolean
       /** The column that shows the row's health. */
       readonly showsHealth?: boolean
-      /** Most characters it takes; unset: as many as any column. */
+      /** Overrides the default width limit, in characters. */
       readonly widest?: number
     }
   | {
@@ -22,17 +22,16 @@ export type ShownColumn =
       readonly name: string
       readonly description: string
       readonly widest?: number
-      /** A mark stands before each name. */
+      /** Reserves space for an icon before each name. */
       readonly isMarked?: boolean
       /** The column does not shrink to make room for others. */
       readonly keepsWidth?: boolean
     }
-  /** Figures that do not come with the rows. */
+  /** Metrics, which are loaded separately from the rows. */
   | {
       readonly type: 'figure'
       readonly name: string
       readonly description: string
-      /** Without the line of a history. */
       readonly isPlain?: boolean
     }
   | { readonly type: 'namespace'; readonly name: string; readonly description: string }
@@ -53,7 +52,7 @@ export function healthCellText(
   return hidesReason ? healthLabel({ ...health, ready: text }) : text || healthText(health)
 }
 
-/** Tells columns apart, also those of one name, which a definition may give to several. */
+/** Returns a unique key per column. A CRD may define several columns with the same name. */
 export function keysOf(columns: readonly ShownColumn[]): readonly string[] {
   const seen = new Map<string, number>()
   return columns.map(({ type, name }) => {
@@ -66,16 +65,16 @@ export function keysOf(columns: readonly ShownColumn[]): readonly string[] {
 export interface ColumnChoice {
   readonly isWide: boolean
   readonly hidden: readonly string[]
-  /** Several contexts stand in one list: the first column says which. */
+  /** The list spans several contexts, and its first column is the context. */
   readonly isMerged: boolean
 }
 
-/** Columns that can be left out, for the column chooser. The name always stays. */
+/** Returns the columns that the user can hide. */
 export function choosableColumns(columns: readonly Column[]): readonly Column[] {
   return columns.filter(column => column.name !== 'Name')
 }
 
-/** The columns to draw, in the order of the server. There is always one for the name. */
+/** Returns the columns to display, in server order. */
 export function shownColumns(columns: readonly Column[], choice: ColumnChoice): readonly ShownColumn[] {
   const healthColumn = ['Health', 'Status', 'Ready', 'Suspend'].find(name =>
     columns.some(each => each.name === name),
@@ -104,7 +103,7 @@ export function shownColumns(columns: readonly Column[], choice: ColumnChoice): 
       },
     ]
   })
-  // Events have a name that is of no use; kinds without any column still have theirs.
+  // Add a Name column only if the server has none. Events have one, but it is hidden by default.
   if (columns.some(({ name }) => name === 'Name')) return withHealthAfterName(shown)
   return [{ type: 'name', name: 'Name', description: 'Name of the object' }, ...shown]
 }
@@ -115,7 +114,7 @@ function withHealthAfterName(columns: readonly ShownColumn[]): readonly ShownCol
   return others.toSpliced(others.findIndex(({ type }) => type === 'name') + 1, 0, ...health)
 }
 
-/** Plain text of a cell at a moment, as it stands on screen. */
+/** Returns a cell's displayed text at the time `now`. */
 export function cellText(cell: Cell | undefined, now: number, isDate = false): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'object') return `${cell.prefix}${formatDuration(now - cell.since)}${cell.suffix}`
@@ -123,28 +122,26 @@ export function cellText(cell: Cell | undefined, now: number, isDate = false): s
   return String(cell)
 }
 
-/** Pixels a character takes at 12 px: the monospace face, the sans face, and states at 11 px. */
+/** Character widths in pixels: monospace and sans-serif at 12 px, chips at 11 px. */
 const monospace = 7.2
 const sans = 6.7
 const chip = 6.5
-/** Space to both sides of a cell in pixels, as in VirtualTable.module.css. */
+/** Total horizontal cell padding in pixels. Must match VirtualTable.module.css. */
 const padding = 18
 /** A chip's icon, gap and padding, plus slack for short words with wide letters. */
 const chipFrame = 31
-/** A mark before a name, with the gap behind it. */
+/** Includes the gap between the icon and the name. */
 const mark = 16
-/** The arrow of a sorted column. */
 const arrow = 16
-/** The line of a history, the amount beside it, and the gap between: as in VirtualTable.module.css. */
+/** The sparkline, the value and the gap between them. Must match VirtualTable.module.css. */
 const figure = 110
 const plainFigure = 96
-/** Most characters of a column, and of one that holds sentences. */
 const widest = 46
 const widestText = 90
 
 /**
- * Widths in pixels that fit the header and every row seen so far. They only grow: columns that
- * jump while one scrolls cannot be read.
+ * Returns pixel widths that fit the header and all rows seen so far. Widths only grow, so that columns do not
+ * jump during scrolling.
  */
 export function fitWidths(
   columns: readonly ShownColumn[],
@@ -206,7 +203,7 @@ function columnText(column: ShownColumn, row: Row, now: number, contextName: (ro
   }
 }
 
-// A time that ticks needs room for its longer texts, such as `9m59s`, before they come.
+// Measures ages as `9m59s` to reserve space for longer values.
 function roomyText(cell: Cell | undefined, now: number, isDate = false): string {
   if (typeof cell === 'object' && cell !== null) return `${cell.prefix}9m59s${cell.suffix}`
   return cellText(cell, now, isDate)

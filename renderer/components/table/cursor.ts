@@ -3,14 +3,14 @@ import { commandOf } from '#renderer/platform/keys/keymap.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
-/** The active row and the selected ones, as others see them. */
+/** The public view of the active row and the selection. */
 export interface Cursor {
   readonly row: Row | undefined
   readonly selected: ReadonlySet<string>
   readonly clearSelection: () => void
 }
 
-/** The parts of a key or mouse press that matter here. */
+/** The subset of a keyboard or mouse event that the cursor uses. */
 export interface Press {
   readonly key?: string
   readonly button?: number
@@ -20,7 +20,6 @@ export interface Press {
   readonly shiftKey: boolean
 }
 
-/** What a press did: nothing, a change of what is marked, or a row to open. */
 export type Outcome =
   | { readonly type: 'nothing' }
   | { readonly type: 'marked' }
@@ -32,13 +31,13 @@ const marked: Outcome = { type: 'marked' }
 const noKeys: ReadonlySet<string> = new Set()
 
 /**
- * The active row and the selected ones. The active row is followed by its key while it is in the
- * window, so that it stays the same object when others come or go above it.
+ * Tracks the active row and the selection. The active row is tracked by key while it is loaded, so that it
+ * stays active when rows above it are added or removed.
  */
 export class TableCursor {
   #index = -1
   #key: string | null = null
-  /** Where a range that is extended with Shift began. */
+  /** The start of a Shift selection. */
   #anchor = 0
   #selected = noKeys
 
@@ -46,7 +45,7 @@ export class TableCursor {
     return this.#selected
   }
 
-  /** Place of the active row; -1 when there is none. */
+  /** Returns -1 if no row is active. */
   indexIn(snapshot: TableSnapshot): number {
     if (this.#index < 0 || snapshot.matching === 0) return -1
     const limited = Math.min(this.#index, snapshot.matching - 1)
@@ -60,7 +59,7 @@ export class TableCursor {
     return index < 0 ? undefined : rowAt(snapshot, index)
   }
 
-  /** @param page rows of a page, for Page Up and Page Down */
+  /** @param pageSize The number of rows that Page Up and Page Down move. */
   press(press: Press & { readonly key: string }, snapshot: TableSnapshot, page: number): Outcome {
     const isAll = isChord(press) && shortcutKey(press) === 'a'
     const command = commandOf(press)
@@ -80,7 +79,7 @@ export class TableCursor {
   pressRow(index: number, press: Press, snapshot: TableSnapshot): Outcome {
     const key = rowAt(snapshot, index)?.key
     if ((press.button !== 0 && press.button !== 2) || key === undefined) return nothing
-    // A menu is of the selection where it is asked for on a row of it.
+    // Right-clicking a selected row keeps the selection.
     if (press.button === 2) this.#selected = this.#selected.has(key) ? this.#selected : noKeys
     else if (isChord(press)) this.#toggle(key)
     else if (press.shiftKey) this.#selected = keysBetween(snapshot, this.#anchor, index)
@@ -91,7 +90,7 @@ export class TableCursor {
     return marked
   }
 
-  /** The rows got the focus: one of them must show it. */
+  /** Activates the first row if none is active, so that focus is visible. */
   focus(snapshot: TableSnapshot): Outcome {
     if (this.indexIn(snapshot) >= 0 || snapshot.matching === 0) return nothing
     this.#index = 0
@@ -111,7 +110,7 @@ export class TableCursor {
   }
 
   #moveTo(wanted: number, isExtending: boolean, snapshot: TableSnapshot): Outcome {
-    // The key is taken all the same: it must not scroll the page instead.
+    // Report the key as handled so that it does not scroll the page.
     if (snapshot.matching === 0) return marked
     const next = Math.min(snapshot.matching - 1, Math.max(0, wanted))
     if (isExtending) this.#selected = keysBetween(snapshot, this.#anchor, next)
@@ -132,7 +131,7 @@ function isChord(press: Press): boolean {
   return press.ctrlKey || press.metaKey
 }
 
-/** Where a key of the keyboard leads; null for keys that do not move. */
+/** Returns the row index that a navigation key moves to. Null for other keys. */
 export function targetOf(key: string, index: number, pageSize: number, matching: number): number | null {
   switch (key) {
     case 'ArrowDown':
@@ -156,7 +155,7 @@ export function targetOf(key: string, index: number, pageSize: number, matching:
   }
 }
 
-/** Keys of the rows of a range that are at hand. */
+/** Returns the keys of the loaded rows in a range. */
 function keysBetween(snapshot: TableSnapshot, a: number, b: number): ReadonlySet<string> {
   const keys = new Set<string>()
   for (let index = Math.max(Math.min(a, b), snapshot.start); index <= Math.max(a, b); index++) {

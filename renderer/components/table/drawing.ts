@@ -6,13 +6,13 @@ import { visibleText } from '#shared/kube/index.ts'
 import { healthCellText, isStatusColumn, type ShownColumn } from './columns.ts'
 import type { CellFigure, RowFigures } from './figures.ts'
 
-/** What stands in one cell, in the simplest terms that the screen needs. */
+/** The minimal data needed to render one cell. */
 export type Drawing =
   | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
   | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
   | { readonly type: 'context'; readonly id: string; readonly text: string; readonly colour: number }
-  /** `head`, then in a fainter colour from `tail` on: `3` and `(5m ago)`. */
+  /** `head` is followed by dimmed text that starts at `tail`, as in `3 (5m ago)`. */
   | {
       readonly type: 'age'
       readonly head: string
@@ -20,33 +20,32 @@ export type Drawing =
       readonly since: number
       readonly suffix: string
     }
-  /** Undefined: nothing is known of it. */
+  /** The metric is undefined if there is no data. */
   | { readonly type: 'figure'; readonly figure: CellFigure | undefined }
-  /** Drawn by who shows the table. */
+  /** Rendered by the caller's `renderCell`. */
   | { readonly type: 'own'; readonly node: ReactNode }
 
-/** How a table shows the rows that it is given. */
 export interface RowLooks {
   readonly columns: readonly ShownColumn[]
   readonly contextName: (row: Row) => string
   readonly contextColour: (row: Row) => number
-  /** Draws a cell of its own; undefined leaves it to the table. */
+  /** Renders a custom cell. Return undefined for the default rendering. */
   readonly renderCell?: ((row: Row, column: ShownColumn) => ReactNode | undefined) | undefined
-  /** What columns of figures show. */
+  /** The data source for metric columns. */
   readonly figures?: RowFigures | undefined
 }
 
-/** Most characters of a cell: more than the widest column shows, few enough to lay out thousands. */
+/** Longer than the widest column can show, but short enough to lay out thousands of cells. */
 const mostText = 1000
 
-/** Text as a cell shows it: hidden characters marked, what no column could show left out. */
+/** Truncates long text and makes invisible characters visible. */
 function drawn(text: string): string {
   return visibleText(text.length > mostText ? `${text.slice(0, mostText)}…` : text)
 }
 
 const nothing: Drawing = { type: 'text', text: '', isFaint: false }
 
-/** What to draw for one row in one column; nothing where the row is not there yet. */
+/** Returns an empty cell if the row has not loaded yet. */
 export function drawingOf(row: Row | undefined, column: ShownColumn, looks: RowLooks): Drawing {
   if (row === undefined) return nothing
   const node = looks.renderCell?.(row, column)

@@ -1,18 +1,18 @@
 import type { DrawnFigure } from '#renderer/components/charts/figure.ts'
 import type { Row } from '#shared/ipc/index.ts'
 
-/** A figure in a cell, with the line of its history. */
+/** A cell's metric and its sparkline. */
 export interface CellFigure extends DrawnFigure {
-  /** Way of an SVG path; empty: there is no history yet. */
+  /** SVG path data. Empty if there is no history yet. */
   readonly path: string
 }
 
-/** Figures beside the rows of a table that come from elsewhere and on their own. */
+/** Per-row metrics, which load and update independently of the rows. */
 export interface RowFigures {
-  /** Undefined where nothing is known of the row. The same object as long as it is the same figure. */
+  /** Returns undefined if the row has no data. Returns the same object until the metric changes. */
   of(row: Row, column: string): CellFigure | undefined
-  /** Tells which rows are on screen: only these need figures. */
+  /** Only visible rows need metrics. */
   show(rows: readonly Row[]): void
-  /** Calls when figures changed. The answer ends it. */
+  /** Calls the listener when metrics change. Returns an unsubscribe function. */
   subscribe(listener: () => void): () => void
 }

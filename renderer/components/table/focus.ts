@@ -1,12 +1,12 @@
-/** Marks the element of a view that takes the keys of its rows. */
+/** Marks the element that handles a view's row shortcuts. */
 export const takesRowKeys = { 'data-takes-row-keys': '' } as const
 
-/** What takes the keys of the rows in the view in front; views behind it are in the document too. */
+/** Finds that element in the active view. Hidden views are in the document too. */
 export function activeRows(): HTMLElement | null {
   return document.querySelector<HTMLElement>('[data-view-active] [data-takes-row-keys]')
 }
 
-/** From the filter on to the rows it left. */
+/** Moves focus to the active view's rows, such as from its filter field. */
 export function focusRows(): void {
   activeRows()?.focus()
 }

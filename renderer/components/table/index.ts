@@ -1,6 +1,6 @@
 /**
- * The virtual table on a view of main's rows: `useTable` opens the view, `VirtualTable` draws its
- * window as an ARIA grid, `livenessOf` and `noticesOf` put the phases of its sources into words.
+ * The virtual table. `useTable` streams rows from the main process, `VirtualTable` renders them as an ARIA
+ * grid, and `getLiveness` and `getNotices` summarize the status of their sources.
  */
 
 export { CellContent } from './CellContent.tsx'

@@ -1,7 +1,7 @@
 import type { ShownColumn } from './columns.ts'
 import { isStatusColumn } from './columns.ts'
 
-/** Where a column stands. Pixels. */
+/** In pixels. */
 export interface ColumnPlace {
   readonly left: number
   readonly width: number
@@ -9,28 +9,25 @@ export interface ColumnPlace {
 
 export interface ColumnLayout {
   readonly places: readonly ColumnPlace[]
-  /** All columns together, the room that is shared out included. */
+  /** The total width, including distributed spare space. */
   readonly width: number
 }
 
-/** Narrowest that a column can be made by hand. Pixels. */
+/** The minimum user-set width, in pixels. */
 export const narrowest = 48
 
-/** Share of its own width by which the column of names grows before any other does. */
+/** The name column grows by this fraction of its width before other columns grow. */
 const nameGrowth = 0.5
 
-/** Text and names keep at least this many pixels, and names at least this share of their width. */
+/** Text and name columns do not shrink below this many pixels. */
 const leastText = 130
 const leastName = 0.75
 
 /**
- * Places columns side by side. What room is left goes to the names first and then to all in
- * proportion. Where there is too little, names and texts are cut by as much as brings every column
- * into sight; if that does not do it, none is narrower than what fits it, and the table scrolls. A
- * width chosen by hand stays as it is.
- * @param fitted widths in pixels by name of column
- * @param chosen widths in pixels that were chosen by hand
- * @param room pixels there are
+ * Lays out columns side by side. Spare space goes to the name column first, then to all columns
+ * proportionally. If space is short, name and text columns shrink to fit. If that is not enough, nothing
+ * shrinks and the table scrolls. User-set widths never change.
+ * All widths are in pixels, and both maps are keyed by column name.
  */
 export function placeColumns(
   columns: readonly ShownColumn[],
@@ -57,7 +54,7 @@ export function placeColumns(
   const places: ColumnPlace[] = []
   let left = 0
   for (const width of widths) {
-    // Whole pixels: text on half ones is blurred.
+    // Round to whole pixels to avoid blurry text.
     const right = Math.round(left + width)
     places.push({ left: Math.round(left), width: right - Math.round(left) })
     left += width
@@ -100,22 +97,22 @@ export interface RowRange {
   readonly last: number
 }
 
-/** Rows drawn beyond the visible ones, for the frame in which a scroll runs ahead. */
+/** Extra rows rendered beyond the viewport, in case scrolling runs a frame ahead. */
 const overscan = 4
 
-/** The rows to draw at a place of the scroll. The head covers the height of one row. */
+/** Returns the rows to render at a scroll offset. The header is one row high. */
 export function rowsAt(top: number, height: number, rowHeight: number, matching: number): RowRange {
   const first = Math.floor(top / rowHeight) - overscan
   const last = Math.ceil((top + height) / rowHeight) + overscan
   return { first: Math.min(Math.max(0, first), matching), last: Math.max(0, Math.min(matching, last)) }
 }
 
-/** Rows that one press of Page Down goes on by. */
+/** Returns the number of rows that Page Down moves. */
 export function pageOf(height: number, rowHeight: number): number {
   return Math.max(1, Math.floor(height / rowHeight) - 2)
 }
 
-/** The scroll that shows a row whole, below the head, with as little movement as does it. */
+/** Returns the nearest scroll offset at which the row is fully visible below the header. */
 export function scrollShowing(index: number, top: number, height: number, rowHeight: number): number {
   const start = index * rowHeight
   const end = start + 2 * rowHeight

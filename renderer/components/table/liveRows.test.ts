@@ -3,7 +3,6 @@ import type { Clock } from '#shared/async/index.ts'
 import { RowFeed } from './liveRows.ts'
 import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 
-/** A clock that stands until it is moved. */
 function standingClock() {
   let now = 0
   let dateOffset = 0

@@ -1,13 +1,11 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { LiveRows, TableSnapshot } from './snapshot.ts'
 
-/** Between two tellings of what only counts on, in milliseconds. */
 const pace = 250
 
 /**
- * The rows of a view as they come. Who draws them follows every one; the rest of the page is told
- * at once of what matters to it, e.g. that there are rows now, and of mere counts four times a
- * second, so that a thousand changes a second do not render everything around the rows anew.
+ * Delivers every row update to subscribers, but throttles `onChange` so that a busy list does not constantly
+ * re-render the page. Significant changes, such as the first rows, are not throttled.
  */
 export class RowFeed implements LiveRows {
   readonly #clock: Clock

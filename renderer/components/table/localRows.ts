@@ -3,19 +3,19 @@ import { filterWords } from '#shared/text/index.ts'
 import type { CellFigure } from './figures.ts'
 import type { Sort } from './TableHead.tsx'
 
-/** One thing in a table whose rows are all at hand. */
+/** A row of an in-memory table. */
 export interface LocalRow {
   readonly key: string
   readonly namespace: string
   readonly name: string
   readonly cells: readonly Cell[]
-  /** By the names of the columns of figures, with the number by which they are ordered. */
+  /** Keyed by column name. `order` is the sort value. */
   readonly figures: Readonly<Record<string, { readonly cell: CellFigure; readonly order: number | null }>>
 }
 
 const words = new Intl.Collator('en', { numeric: true })
 
-/** The rows by a column: numbers as numbers, ages from the youngest, what has no value last; then by name. */
+/** Sorts by a column, then by namespace and name. Ages sort newest first, and empty values last. */
 export function sortedRows(
   rows: readonly LocalRow[],
   columns: readonly Column[],
@@ -46,7 +46,7 @@ function compared(a: Cell, b: Cell, sign: number): number {
   return sign * words.compare(String(a), String(b))
 }
 
-/** Rows of which some text holds all words of a filter. */
+/** Returns the rows that contain every word of the filter. */
 export function filteredRows(rows: readonly LocalRow[], filter: string): readonly LocalRow[] {
   const wanted = filterWords(filter)
   if (wanted.length === 0) return rows

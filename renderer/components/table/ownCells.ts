@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 
-/** A cell that who shows the table draws, and where. */
+/** Custom cell content and the element to render it into. */
 export interface OwnCell {
   readonly place: HTMLElement
   readonly node: ReactNode
 }
 
-/** Whether two lists have the same content in the same places: the same content may move with its row. */
+/** Compares containers as well as content, because content can move with its row. */
 export function areSameCells(a: readonly OwnCell[], b: readonly OwnCell[]): boolean {
   return (
     a.length === b.length &&
@@ -17,7 +17,7 @@ export function areSameCells(a: readonly OwnCell[], b: readonly OwnCell[]): bool
 const keys = new WeakMap<HTMLElement, string>()
 let given = 0
 
-/** Tells places apart as they come and go, so that what stands in one keeps its state. */
+/** Returns a stable React key for a container, so that its content keeps its state. */
 export function keyOfPlace(place: HTMLElement): string {
   const key = keys.get(place) ?? String(++given)
   keys.set(place, key)

@@ -2,7 +2,7 @@ import type { Meaning } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, assertNever, isNotInDump } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
 
-/** How current the rows are, over all sources, as the worst that must be said of one of them. */
+/** The freshness of a list: the worst status among its sources. */
 export type Liveness =
   | { readonly state: 'live'; readonly fallback?: WatchFallback }
   | { readonly state: 'waiting' }
@@ -19,12 +19,12 @@ export type Liveness =
       readonly received: number
       readonly total: number | null
     }
-  /** Some sources have no rows to give; the others are live. */
+  /** Some sources are unavailable and the rest are live. */
   | { readonly state: 'partial'; readonly fallback?: WatchFallback }
-  /** No source has rows to give; `since` is there where rows of before are kept. */
+  /** All sources are unavailable. `since` is set if old rows are still shown. */
   | { readonly state: 'absent'; readonly since?: number }
 
-/** Something that a reader must know of one or several sources, with what can be done. */
+/** A problem with one or more sources, and the available remedies. */
 export interface Notice {
   readonly meaning: Meaning
   readonly title: string
@@ -34,11 +34,10 @@ export interface Notice {
   readonly readableNamespaces: readonly string[]
   readonly sources: readonly SourceStatus[]
   readonly canRetry: boolean
-  /** The server could not make sense of what was asked: a selector, most likely. */
+  /** The server rejected the request as invalid, usually because of a selector. */
   readonly isRequestWrong: boolean
 }
 
-/** What holds for the list as a whole. */
 export function livenessOf(sources: readonly SourceStatus[]): Liveness {
   const phases = sources.map(source => source.status)
   const stale = oldest(phases.filter(phase => phase.phase === 'stale'))
@@ -87,9 +86,8 @@ export function progressText(received: number, total: number | null): string {
 }
 
 /**
- * Why sources give no rows, the same reason told once. The error's own words name verb,
- * resource and scope.
- * @param plural of the kind, for titles
+ * Returns one notice per distinct problem. Error messages already name the verb, resource and scope.
+ * @param plural The kind's plural name, used in titles.
  */
 export function noticesOf(
   sources: readonly SourceStatus[],
@@ -192,7 +190,7 @@ function scopeText(namespace: string): string {
   return namespace === '' ? 'in all namespaces' : `in namespace ${namespace}`
 }
 
-/** Servers end their messages with a full stop, or not; what follows begins a sentence. */
+/** Server messages may lack a final period, which is needed before appending another sentence. */
 export function ended(message: string): string {
   return /[.!?…]$/.test(message.trimEnd()) ? message : `${message}.`
 }

@@ -3,8 +3,8 @@ import type { RowRange } from './layout.ts'
 import { PaintedRow } from './PaintedRow.ts'
 
 /**
- * The rows on screen by their place. What scrolls out of sight is used for what scrolls in, which
- * costs far less than new elements.
+ * The rendered rows, by index. Recycling rows that scroll out of view is much cheaper than creating new
+ * elements.
  */
 export class RowPool {
   readonly #body: HTMLElement
@@ -23,13 +23,12 @@ export class RowPool {
     return this.#shown.get(index)
   }
 
-  /** The row that an element stands in. */
   around(element: Element): PaintedRow | undefined {
     const found = element.closest('[role="row"]')
     return found === null ? undefined : this.#rowOf.get(found)
   }
 
-  /** Holds one row for each place of the range, and no other. */
+  /** Ensures that there is exactly one row for each index in the range. */
   hold(range: RowRange, looks: RowLooks): void {
     const free: PaintedRow[] = []
     for (const [index, row] of this.#shown) {
@@ -43,7 +42,7 @@ export class RowPool {
     for (const row of free) row.element.remove()
   }
 
-  /** Other columns need other rows. */
+  /** Must be called when the columns change, because rows are built for specific columns. */
   clear(): void {
     for (const row of this.#shown.values()) row.element.remove()
     this.#shown.clear()

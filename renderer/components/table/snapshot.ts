@@ -1,28 +1,28 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Cell, Column, Row, SourceStatus, TableFrame } from '#shared/ipc/index.ts'
 
-/** What a table draws: the rows of the window by their place, and what is known of all of them. */
+/** The loaded window of rows, with totals and status for the whole list. */
 export interface TableSnapshot {
   readonly columns: readonly Column[]
   readonly start: number
-  /** Rows from `start` on; undefined where main has not sent a row yet. */
+  /** Rows from index `start`. Undefined if the main process has not sent the row yet. */
   readonly rows: readonly (Row | undefined)[]
   readonly matching: number
   readonly total: number
   readonly sources: readonly SourceStatus[]
   readonly changesPerSecond: number
-  /** Why the view cannot be had at all, e.g. a selector that cannot be read. */
+  /** Set if the whole view failed, such as for an invalid selector. */
   readonly error: AppErrorBody | null
   /** False before the first frame. */
   readonly isKnown: boolean
-  /** Where the rows go on changing without the page being told of each change; unset: they do not. */
+  /** Delivers row updates that bypass React. Absent for static rows. */
   readonly live?: LiveRows
 }
 
-/** Rows as they come, for who draws them. */
+/** An unthrottled source of row updates. */
 export interface LiveRows {
   readonly current: TableSnapshot
-  /** Calls for every change. The answer ends it. */
+  /** Calls the listener on every change. Returns an unsubscribe function. */
   subscribe(listener: () => void): () => void
 }
 
@@ -38,19 +38,16 @@ export const emptySnapshot: TableSnapshot = {
   isKnown: false,
 }
 
-/** The row at a place of the whole view, where the window has it. */
+/** Returns the row at an absolute index, if it is loaded. */
 export function rowAt(snapshot: TableSnapshot, index: number): Row | undefined {
   return snapshot.rows[index - snapshot.start]
 }
 
-/**
- * Joins the frames of one stream to snapshots. A row that did not change stays the same object,
- * so that nothing is drawn again for it.
- */
+/** Merges a stream's frames into snapshots. Unchanged rows keep their identity to avoid redraws. */
 export class FrameJoiner {
   readonly #rows = new Map<string, Row>()
 
-  /** Takes the rows of a frame made for an older window: they count as sent. */
+  /** Also call this for outdated frames, because the main process considers their rows sent. */
   keep(frame: TableFrame): void {
     for (const row of frame.rows) {
       const known = this.#rows.get(row.key)
@@ -75,12 +72,12 @@ export class FrameJoiner {
     }
   }
 
-  /** Main forgot what it had sent. */
+  /** Call when the stream reopens and the main process resets its record of sent rows. */
   clear(): void {
     this.#rows.clear()
   }
 
-  // Main sends a row again when it comes back into the window.
+  // The main process resends a row when it re-enters the window.
   #forgetBut(keys: readonly string[]): void {
     if (this.#rows.size === keys.length) return
     const wanted = new Set(keys)
@@ -88,7 +85,7 @@ export class FrameJoiner {
   }
 }
 
-// After a change of the window main tells all its rows again; most of them are as they were.
+// The main process resends all rows after the window changes, and most are unchanged.
 function isSameRow(a: Row, b: Row): boolean {
   return (
     a.uid === b.uid &&

@@ -11,15 +11,15 @@ export type ViewParams = Omit<ParamsOf<Contract['tables.view']>, 'window'>
 
 export interface Table {
   readonly snapshot: TableSnapshot
-  /** Asks for other rows; the ones at hand stay until those are there. */
+  /** Requests another range of rows. The current rows remain until it arrives. */
   readonly setWindow: (window: RowWindow) => void
 }
 
 const firstWindow: RowWindow = { start: 0, count: 120 }
 
 /**
- * A view of main's rows. A new filter or sort goes to the open view; other sources or selectors
- * open a new one.
+ * Streams table rows from the main process. Filter and sort changes update the open stream; other changes
+ * reopen it.
  */
 export function useTable(params: ViewParams): Table {
   const { filter, sort, ...fixed } = params

@@ -3,16 +3,16 @@ export interface RowWindow {
   readonly count: number
 }
 
-/** Rows kept beyond what is visible, as a share of it: the next ones are there before the scroll. */
+/** The number of extra pages to prefetch per side. */
 const ahead = 2
 const smallest = 60
-/** Most rows of a window; the protocol takes no more. */
+/** The protocol's limit. */
 const largest = 500
 
 /**
- * The window to ask for when the rows `first` to `last` (exclusive) are visible. It stays the
- * same while the visible rows keep a margin inside it, so that scrolling asks now and then
- * instead of at every step; otherwise it reaches further in the direction of the scroll.
+ * Returns the window to request when rows `first` to `last` (exclusive) are visible. To limit requests, it
+ * stays the same until the visible rows approach its edge. A new window extends further in the scroll
+ * direction.
  */
 export function planWindow(current: RowWindow, first: number, last: number, matching: number): RowWindow {
   const visible = Math.max(1, last - first)

@@ -19,7 +19,7 @@ function tick(): void {
   for (const listener of [...listeners]) listener()
 }
 
-/** Age in words of a moment (milliseconds since the epoch); renders again only when the text changes. */
+/** Formats the age of a timestamp in milliseconds. Re-renders only when the text changes. */
 export function useAge(since: number): string {
   return useSyncExternalStore(subscribe, () => formatDuration(Date.now() - since))
 }

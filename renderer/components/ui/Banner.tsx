@@ -10,7 +10,7 @@ export interface BannerProps {
   readonly actions?: ReactNode
 }
 
-/** One line across a view that says what holds for all of it. Announced politely. */
+/** A full-width status message. Screen readers announce it as a polite live region. */
 export function Banner({ meaning, children, actions }: BannerProps) {
   return (
     <div className={`${styles.banner} ${styles[meaning]}`} role="status">

@@ -5,22 +5,22 @@ import { KeyHint } from './KeyHint.tsx'
 
 export interface ButtonProps {
   readonly children: ReactNode
-  /** `primary`: the one thing to do here; `quiet`: no frame until hovered. */
+  /** `primary` is for the main action. `quiet` has no border until hovered. */
   readonly look?: 'plain' | 'primary' | 'quiet'
-  /** Needed when the children are an icon alone. */
+  /** Required for icon-only buttons. */
   readonly label?: string | undefined
-  /** Shown behind the text, e.g. `y`. */
+  /** A shortcut hint shown after the text, such as `y`. */
   readonly keys?: string | undefined
   readonly isDisabled?: boolean
   readonly isPressed?: boolean | undefined
-  /** Takes the focus as it appears, and when a view comes to the front in which nothing had it. */
+  /** Focuses the button on mount, and when its view is activated with no previous focus. */
   readonly autoFocus?: boolean
   readonly type?: 'button' | 'submit'
   readonly onPress?: (() => void) | undefined
   readonly ref?: Ref<HTMLButtonElement>
 }
 
-/** A button. Works as the trigger of menus, popovers and tooltips. */
+/** Can be used as the trigger of a menu, popover or tooltip. */
 export function Button({ children, look = 'plain', label, keys, isPressed, onPress, ...rest }: ButtonProps) {
   return (
     <AriaButton

@@ -6,11 +6,10 @@ export interface CheckboxProps {
   readonly isChecked: boolean
   readonly onChange: (isChecked: boolean) => void
   readonly isDisabled?: boolean
-  /** What it does, below. */
+  /** Shown below the label. */
   readonly description?: ReactNode
 }
 
-/** Something that is so or not, with its words behind it. */
 export function Checkbox({ children, isChecked, onChange, isDisabled = false, description }: CheckboxProps) {
   return (
     <label className={styles.field}>

@@ -5,14 +5,14 @@ import type { Meaning } from './meaning.ts'
 import { visibleNode } from './visibleNode.ts'
 
 export interface ChipProps {
-  /** Left out: a neutral fact without a judgement. */
+  /** Omit for a neutral chip. */
   readonly meaning?: Meaning | undefined
   readonly children: ReactNode
-  /** Longer text on hover; never the only place where something is said. */
+  /** Tooltip text. Do not put essential information only here. */
   readonly title?: string | undefined
 }
 
-/** A short state or fact; with a meaning it carries that meaning's shape and colour. */
+/** A short label, with an optional status icon and color. */
 export function Chip({ meaning, children, title }: ChipProps) {
   return (
     <span

@@ -4,16 +4,16 @@ import styles from './Consequences.module.css'
 import { MeaningMark } from './MeaningMark.tsx'
 
 const order = { danger: 0, warning: 1, info: 2 } as const
-/** Objects that stand under a sentence before the others are asked for. */
+/** Objects beyond this count are collapsed. */
 const mostUnfolded = 4
 
 interface ConsequencesProps {
   readonly consequences: readonly Consequence[]
-  /** Makes links of the objects. */
+  /** If set, objects are rendered as links. */
   readonly addressOf?: (ref: ObjectRef) => string
 }
 
-/** What something brings about, the worst first, each with the objects that it concerns. */
+/** Lists an operation's consequences and the affected objects, most severe first. */
 export function Consequences({ consequences, addressOf }: ConsequencesProps) {
   if (consequences.length === 0) return null
   const sorted = consequences.toSorted((one, other) => order[one.severity] - order[other.severity])

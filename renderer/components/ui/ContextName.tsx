@@ -2,7 +2,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import styles from './ContextName.module.css'
 
 export interface ContextNameProps {
-  /** Null: no kubeconfig names it any more. */
+  /** Null if the context is no longer in any kubeconfig. */
   readonly entry: { readonly name: string; readonly label: string; readonly colour: number } | null
 }
 

@@ -7,7 +7,7 @@ export interface Definition {
   readonly description: ReactNode
 }
 
-/** Facts as term and value in two columns. */
+/** Terms and values in two columns. */
 export function DefinitionList({ items }: { readonly items: readonly Definition[] }) {
   return (
     <dl className={styles.list}>

@@ -15,7 +15,7 @@ export interface DialogProps {
   readonly isWide?: boolean
 }
 
-/** A modal dialog: focus stays inside, Escape closes it, focus goes back to where it was. */
+/** A modal dialog that traps focus, closes on Escape, and restores focus when it closes. */
 export function Dialog({
   title,
   isOpen = true,

@@ -2,18 +2,18 @@ import type { ReactNode } from 'react'
 import styles from './DockTable.module.css'
 
 export interface DockTableProps {
-  /** Names the place and the table. */
+  /** The accessible name of the region and the table. */
   readonly label: string
-  /** Heads of the columns; one for the actions of a row comes last by itself. */
+  /** Column headers. An Actions column is appended automatically. */
   readonly columns: readonly string[]
-  /** A `tbody` for each thing that is listed: its line, and what is to be said of it below. */
+  /** One `tbody` per item, containing its main row and any detail rows. */
   readonly children: ReactNode
 }
 
-/** A list of what runs, as the dock shows it: few rows, each with its actions. */
+/** A small table of running tasks for the dock. */
 export function DockTable({ label, columns, children }: DockTableProps) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
     <section className={styles.panel} aria-label={label} tabIndex={0}>
       <table className={styles.table}>
         <caption className="visually-hidden">{label}</caption>

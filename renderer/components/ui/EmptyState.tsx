@@ -6,15 +6,15 @@ import { visibleNode } from './visibleNode.ts'
 
 export interface EmptyStateProps {
   readonly title: string
-  /** Why it is so and what can be done, in a sentence or two. */
+  /** A sentence or two that gives the reason and the next step. */
   readonly detail?: ReactNode
-  /** One line each: the server's causes, a plugin's output. */
+  /** Detail lines, such as server error causes or plugin output. */
   readonly causes?: readonly string[] | undefined
   readonly actions?: ReactNode
   readonly meaning?: Meaning | undefined
 }
 
-/** What stands in place of content: empty, loading, denied, failed. Announced politely. */
+/** A placeholder for empty, loading, forbidden or failed content. It is a polite live region. */
 export function EmptyState({ title, detail, causes, actions, meaning }: EmptyStateProps) {
   return (
     <div className={styles.place}>

@@ -10,13 +10,13 @@ export interface FilterFieldProps {
   readonly value: string
   readonly onChange: (value: string) => void
   readonly onSubmit?: (() => void) | undefined
-  /** False where `/` must not go here, e.g. in the navigation. */
+  /** Whether `/` focuses this field. Defaults to true. */
   readonly takesSlash?: boolean
   readonly error?: string | undefined
   readonly ref?: Ref<HTMLInputElement>
 }
 
-/** The filter of a view: `/` goes to it, Escape empties it and then leaves it. */
+/** A view's filter. Escape clears it, or blurs it if it is already empty. */
 export function FilterField({ label, value, onChange, takesSlash = true, ...rest }: FilterFieldProps) {
   const onEscape = () => {
     if (value !== '') onChange('')

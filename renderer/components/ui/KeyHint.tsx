@@ -8,16 +8,16 @@ export function keyLabel(keys: string): string {
   return keys.replaceAll('Mod', isMac ? '⌘' : 'Ctrl')
 }
 
-/** Keys that are to be shown in place of others, because they do the same now; empty: none does. */
+/** Maps default keys to the user's bindings. An empty string means the action is unbound. */
 export const ShownKeysContext = createContext<ReadonlyMap<string, string>>(new Map())
 
 export interface KeyHintProps {
   readonly keys: string
-  /** Shown as it is, whatever the user chose for it. */
+  /** Ignores the user's key bindings. */
   readonly isLiteral?: boolean
 }
 
-/** A key or chord as a small cap, e.g. `Mod K`. Not read aloud: the control's own shortcut is. */
+/** Renders a shortcut as a keycap. Hidden from screen readers, which use the control's own shortcut. */
 export function KeyHint({ keys, isLiteral = false }: KeyHintProps) {
   const shown = use(ShownKeysContext).get(keys)
   const text = isLiteral ? keys : (shown ?? keys)

@@ -5,9 +5,9 @@ import styles from './KeyList.module.css'
 
 export interface ListedKey {
   readonly key: string
-  /** Behind the name, fainter: its size. */
+  /** Secondary text after the name, such as the size. */
   readonly detail: string
-  /** It is to be removed. */
+  /** The key is marked for removal. */
   readonly isGone?: boolean
 }
 
@@ -15,13 +15,13 @@ export interface KeyListProps {
   readonly keys: readonly ListedKey[]
   readonly chosen: string | null
   readonly onChoose: (key: string) => void
-  /** Pixels. */
+  /** In pixels. */
   readonly rowHeight: number
-  /** Gives it its height and its place. */
+  /** Must set the list's height and position. */
   readonly className: string | undefined
 }
 
-/** Keys of a ConfigMap or Secret, any number of them: those in sight are drawn, and arrows choose one. */
+/** A virtualized list of ConfigMap or Secret keys, with arrow-key selection. */
 export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: KeyListProps) {
   const id = useId()
   const scroller = useRef<HTMLDivElement>(null)
@@ -57,8 +57,8 @@ export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: K
           const line = keys[item.index]
           if (line === undefined) return null
           return (
-            // biome-ignore lint/a11y/useKeyWithClickEvents: the listbox around has the keyboard
-            // biome-ignore lint/a11y/useFocusableInteractive: the listbox names the active option
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the parent listbox handles the keyboard
+            // biome-ignore lint/a11y/useFocusableInteractive: the listbox uses aria-activedescendant
             <div
               key={line.key}
               id={`${id}${item.index}`}

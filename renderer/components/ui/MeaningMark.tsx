@@ -9,7 +9,7 @@ const shapes: Readonly<Record<Meaning, ReactElement>> = {
   unknown: <path d="M5 .6 9.4 5 5 9.4.6 5Z" />,
 }
 
-/** The shape of a meaning (● ▲ ■ ◆) in its colour. Decorative: the words stand beside it. */
+/** A colored status shape (● ▲ ■ ◆). It is decorative, so it needs a text label next to it. */
 export function MeaningMark({ meaning }: { readonly meaning: Meaning }) {
   return (
     <svg className={`${styles.mark} ${meaningColour[meaning]}`} viewBox="0 0 10 10" aria-hidden="true">

@@ -34,7 +34,6 @@ export function Menu({ label, trigger, entries }: MenuProps) {
   )
 }
 
-/** The lines of a menu. */
 export function menuItems(entries: readonly MenuEntry[]): ReactElement[] {
   return entries.map(entry => (
     <MenuItem

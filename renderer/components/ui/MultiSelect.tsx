@@ -13,17 +13,17 @@ export interface MultiSelectProps {
   readonly options: readonly Option[]
   readonly selected: readonly string[]
   readonly onChange: (ids: readonly string[]) => void
-  /** The button carries the label alone. */
+  /** Shows only the label on the button, without the selection. */
   readonly isTextHidden?: boolean
   /** Text of the button when nothing is selected, e.g. `all`. */
   readonly noneText: string
-  /** Under the list, e.g. why it may be incomplete. */
+  /** Shown below the list, such as why it may be incomplete. */
   readonly note?: ReactNode
-  /** Offers to add what was typed although it is not among the options. */
+  /** Lets the user add a value that is not among the options. */
   readonly allowsOthers?: boolean
 }
 
-/** Any number of many, with a filter. The button names up to two of the chosen. */
+/** A filterable multi-select. The button shows up to two selected values. */
 export function MultiSelect(props: MultiSelectProps) {
   const { label, selected, noneText } = props
   return (
@@ -96,7 +96,7 @@ function Choices({ label, options, selected, onChange, note, allowsOthers = fals
           isDisabled={selected.length === 0}
           onPress={() => {
             onChange([])
-            // The button is of no use any more, and would take the focus with it.
+            // Move focus, because this button is about to be disabled.
             field.current?.focus()
           }}
         >
@@ -108,7 +108,6 @@ function Choices({ label, options, selected, onChange, note, allowsOthers = fals
   )
 }
 
-/** From a filter on to the first of the options that it left. */
 export function focusFirstOption(list: HTMLElement | null): void {
   list?.querySelector<HTMLElement>('[role=option]:not([aria-disabled=true])')?.focus()
 }

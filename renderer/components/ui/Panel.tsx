@@ -7,11 +7,11 @@ export interface PanelProps {
   readonly title?: ReactNode
   readonly actions?: ReactNode
   readonly children: ReactNode
-  /** Frames the panel in the colour of a meaning. */
+  /** Sets the border color. */
   readonly meaning?: Meaning | undefined
 }
 
-/** A framed card with an optional head. */
+/** A bordered card with an optional header. */
 export function Panel({ title, actions, children, meaning }: PanelProps) {
   return (
     <div className={`${styles.panel} ${meaning === undefined ? '' : styles[meaning]}`}>
@@ -28,7 +28,7 @@ export function Panel({ title, actions, children, meaning }: PanelProps) {
 
 export interface SectionProps {
   readonly title: string
-  /** Behind the title: a count, a chip. */
+  /** Shown after the title, such as a count or a chip. */
   readonly aside?: ReactNode
   readonly actions?: ReactNode
   readonly children: ReactNode

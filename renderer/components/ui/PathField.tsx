@@ -6,28 +6,28 @@ import styles from './PathField.module.css'
 export interface PathFieldProps {
   readonly label: string
   readonly value: string
-  /** Entries of the file system that begin with the value. */
+  /** File system paths that start with the value. */
   readonly completions: readonly string[]
   readonly placeholder: string
-  /** Below the field while nothing is offered. */
+  /** Shown below the field when there are no completions. */
   readonly hint: ReactNode
   readonly error?: string | undefined
   readonly autoFocus?: boolean
-  /** Completions show over what is above, so that nothing moves. */
+  /** Shows completions as an overlay, so that the layout does not shift. */
   readonly isCompact?: boolean
   readonly onChange: (value: string) => void
-  /** Enter, with no completion chosen. */
+  /** Called on Enter if no completion is selected. */
   readonly onSubmit: () => void
 }
 
-/** A path of the engine's machine, completed as in a shell: Tab takes what is sure, arrows choose. */
+/** A path input for the engine's machine. Tab completes the common prefix, and arrow keys select. */
 export function PathField(props: PathFieldProps) {
   const { label, value, completions, error, hint, isCompact = false, onChange, onSubmit } = props
   const id = useId()
   const field = useRef<HTMLInputElement>(null)
   const [isShown, setIsShown] = useState(false)
   const [active, setActive] = useState(-1)
-  // Those of what was typed before may still be there.
+  // Completions may be stale, so filter them against the current value.
   const shown = isShown ? completions.filter(entry => entry.startsWith(value)) : []
   const take = (entry: string) => {
     onChange(entry)
@@ -43,7 +43,7 @@ export function PathField(props: PathFieldProps) {
       chosen === undefined ? onSubmit() : take(chosen)
     else if (event.key === 'Tab' && !event.shiftKey && canComplete(value, shown, chosen)) {
       take(chosen ?? commonStart(shown))
-      // Or the dialog moves the focus on.
+      // Prevent the dialog from moving focus.
       event.stopPropagation()
     } else if (event.key === 'Escape' && shown.length > 0) {
       event.stopPropagation()
@@ -74,7 +74,7 @@ export function PathField(props: PathFieldProps) {
         placeholder={props.placeholder}
         autoComplete="off"
         spellCheck={false}
-        // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that was asked for
+        // biome-ignore lint/a11y/noAutofocus: used only for the first field of a dialog
         autoFocus={props.autoFocus}
         value={value}
         onChange={event => {

@@ -6,13 +6,13 @@ import { overlayPlace } from './overlayPlace.ts'
 
 export interface PointMenuProps {
   readonly label: string
-  /** In pixels of the window. */
+  /** Viewport coordinates in pixels. */
   readonly at: { readonly x: number; readonly y: number }
   readonly entries: readonly MenuEntry[]
   readonly onClose: () => void
 }
 
-/** A menu of actions at a point, for the secondary button of the pointer and the menu key. */
+/** A context menu, opened by right-click or the Menu key. */
 export function PointMenu({ label, at, entries, onClose }: PointMenuProps) {
   const point = useRef<HTMLSpanElement>(null)
   return (

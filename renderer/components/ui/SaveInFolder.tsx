@@ -8,16 +8,16 @@ export type SaveOutcome = { readonly path: string } | { readonly failure: string
 
 export interface SaveInFolderProps {
   readonly title: string
-  /** Where it begins: the folder that was chosen last. */
+  /** The initial value, usually the last folder used. */
   readonly folder: string
   readonly save: (folder: string) => Promise<SaveOutcome>
-  /** Asks the system for a folder; absent where it has no dialog for that. */
+  /** Opens the native folder picker. Omit if there is none. */
   readonly choose?: (() => Promise<string | null>) | undefined
   readonly onCopy: (path: string) => void
   readonly onClose: () => void
 }
 
-/** Saves something as a new file in a folder of the machine that runs Gatehouse, and says where it is. */
+/** A dialog that saves a new file on the machine that runs Gatehouse, then shows its path. */
 export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClose }: SaveInFolderProps) {
   const [folder, setFolder] = useState(first)
   const [outcome, setOutcome] = useState<SaveOutcome | null>(null)

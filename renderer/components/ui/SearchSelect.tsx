@@ -11,27 +11,26 @@ import { TextField } from './TextField.tsx'
 export interface SearchSelectProps {
   readonly label: string
   readonly options: readonly SearchOption[]
-  /** Id of the chosen option; may be one that is not among them. Empty: none. */
+  /** The selected ID, which need not be among the options. Empty if nothing is selected. */
   readonly value: string
   readonly onChange: (id: string) => void
-  /** Text of the button when nothing is chosen. */
+  /** The button text when nothing is selected. */
   readonly noneText: string
   /** The label and detail that the button shows for a value. By default, it shows only the option's label. */
   readonly describeValue?: (id: string) => Pick<SearchOption, 'label' | 'detail'>
-  /** What is typed, for options that are looked for. */
+  /** Called as the user types, so that options can be loaded on demand. */
   readonly onText?: (text: string) => void
-  /** Under the list, e.g. why it may be incomplete. */
+  /** Shown below the list, such as why it may be incomplete. */
   readonly note?: ReactNode
-  /** Takes what was typed although it is not among the options. */
+  /** Accepts a value that is not among the options. */
   readonly allowsOthers?: boolean
   /** A `Button` to show instead of the default one. */
   readonly trigger?: ReactNode
 }
 
-/** Options drawn at once; typing narrows them. */
 const mostDrawn = 100
 
-/** One of many, found by typing. The label stands in front of the value on the button itself. */
+/** A searchable select. The button shows the label followed by the value. */
 export function SearchSelect(props: SearchSelectProps) {
   const { label, value, options, noneText, describeValue } = props
   const [isOpen, setIsOpen] = useState(false)

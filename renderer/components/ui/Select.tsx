@@ -7,7 +7,7 @@ import { overlayPlace } from './overlayPlace.ts'
 export interface Option {
   readonly id: string
   readonly label: string
-  /** What choosing it means, below it in the list. */
+  /** A description shown below the label. */
   readonly detail?: string
 }
 
@@ -18,7 +18,7 @@ export interface SelectProps {
   readonly onChange: (id: string) => void
 }
 
-/** One of a few. The label stands in front of the value on the button itself. */
+/** A dropdown for a short list. The button shows the label followed by the value. */
 export function Select({ label, options, value, onChange }: SelectProps) {
   return (
     <AriaSelect

@@ -2,21 +2,21 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState
 import styles from './SplitPane.module.css'
 
 export interface SplitPaneProps {
-  /** `columns`: beside each other; `rows`: one above the other. */
+  /** `columns` is side by side; `rows` is stacked. */
   readonly direction: 'columns' | 'rows'
-  /** Accessible name of the line between, e.g. `Size of the detail`. */
+  /** The accessible name of the divider. */
   readonly label: string
-  /** Null: only the second is shown. */
+  /** If null, only the second pane is shown. */
   readonly first: ReactNode | null
-  /** Null: only the first is shown. */
+  /** If null, only the first pane is shown. */
   readonly second: ReactNode | null
-  /** Share of the second in percent, at the start. */
+  /** The initial size of the second pane. */
   readonly share?: number
   /** For a list and its details: adds buttons that give either one all the space. */
   readonly isExpandable?: boolean
 }
 
-/** Two parts with a line between that moves by pointer and by arrow keys. */
+/** Two panes with a divider that can be dragged or moved with the arrow keys. */
 export function SplitPane({ direction, label, first, second, share = 35, isExpandable }: SplitPaneProps) {
   const place = useRef<HTMLDivElement>(null)
   const [percent, setPercent] = useState(share)
@@ -49,7 +49,7 @@ export function SplitPane({ direction, label, first, second, share = 35, isExpan
         </div>
       )}
       {hasBoth && expanded === null && (
-        // biome-ignore lint/a11y/useSemanticElements: a separator that moves is not a rule
+        // biome-ignore lint/a11y/useSemanticElements: a movable separator cannot be an <hr>
         <div
           className={styles.line}
           role="separator"

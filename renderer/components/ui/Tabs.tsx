@@ -5,7 +5,7 @@ import styles from './Tabs.module.css'
 interface TabItem {
   readonly id: string
   readonly title: string
-  /** A count or a chip behind the title. */
+  /** A count or chip shown after the title. */
   readonly badge?: ReactNode
 }
 
@@ -19,7 +19,7 @@ export interface TabsProps {
   readonly children: ReactNode
 }
 
-/** Tabs of a view, with the keyboard of the APG. Only the selected tab's content is mounted. */
+/** Tabs that follow the ARIA APG keyboard pattern. Only the selected tab's content is mounted. */
 export function Tabs({ label, items, selected, onSelect, children }: TabsProps) {
   return (
     <AriaTabs

@@ -6,15 +6,15 @@ export interface TextFieldProps {
   readonly isLabelHidden?: boolean
   readonly value: string
   readonly onChange: (value: string) => void
-  /** Enter was pressed. */
+  /** Called on Enter. */
   readonly onSubmit?: (() => void) | undefined
-  /** ↓ was pressed, which leads on to what the text found. */
+  /** Typically moves focus to the search results. */
   readonly onArrowDown?: (() => void) | undefined
   readonly onBlur?: (() => void) | undefined
   readonly onEscape?: (() => void) | undefined
   readonly placeholder?: string
   readonly description?: string | undefined
-  /** What is wrong with the value and how to put it right. */
+  /** A validation message. */
   readonly error?: string | undefined
   readonly isMono?: boolean
   /** Hides the typed text. */
@@ -22,18 +22,18 @@ export interface TextFieldProps {
   readonly autoFocus?: boolean
   readonly before?: ReactNode
   readonly after?: ReactNode
-  /** Marks the field that `/` goes to. */
+  /** Marks the field that `/` focuses. */
   readonly isFilter?: boolean
   readonly ref?: Ref<HTMLInputElement>
 }
 
-/** One line of text with its label, a hint, and an error that is tied to it. */
+/** A single-line input with a label, description and error message. */
 export function TextField(props: TextFieldProps) {
   const id = useId()
   const { label, value, error, description, before, after } = props
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && props.onSubmit !== undefined) {
-      // Where it leads the focus on to a button, the same press must not press that too.
+      // If onSubmit focuses a button, the same key press must not activate it.
       event.preventDefault()
       props.onSubmit()
     }
@@ -61,8 +61,7 @@ export function TextField(props: TextFieldProps) {
           className={`${styles.input} ${props.isMono ? styles.mono : ''}`}
           value={value}
           placeholder={props.placeholder}
-          // A field that was asked for is where its reader goes on.
-          // biome-ignore lint/a11y/noAutofocus: only used where a dialog or the field itself was asked for
+          // biome-ignore lint/a11y/noAutofocus: used only when the user has just opened the field or its dialog
           autoFocus={props.autoFocus}
           autoComplete="off"
           spellCheck={false}

@@ -1,7 +1,7 @@
 import { Icon } from './Icon.tsx'
 import styles from './Tick.module.css'
 
-/** The box of an option that is chosen among several; ticked where the option around it is selected. */
+/** The checkbox of a multi-select option. CSS checks it when the parent option is selected. */
 export function Tick() {
   return (
     <span className={styles.tick}>

@@ -9,7 +9,7 @@ export interface TooltipProps {
   readonly children: ReactElement<React.DOMAttributes<Element>, string>
 }
 
-/** Explains a control on hover and on focus. Never the only place where something is said. */
+/** Explains a control on hover and focus. Do not put essential information only in a tooltip. */
 export function Tooltip({ text, children }: TooltipProps) {
   return (
     <TooltipTrigger delay={500} closeDelay={0}>

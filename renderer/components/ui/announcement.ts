@@ -8,10 +8,9 @@ interface Announcement {
 
 const announcement = create<Announcement>()(() => ({ text: '', count: 0 }))
 
-/** How long an announcement stays on the status line, in milliseconds. */
 const stays = 4000
 
-/** Says something once, on the status line and to screen readers. */
+/** Briefly shows a message in the status bar and announces it to screen readers. */
 export function announce(text: string): void {
   const count = announcement.getState().count + 1
   announcement.setState({ text, count })

@@ -1,6 +1,6 @@
 import { announce } from './announcement.ts'
 
-/** Puts text on the clipboard and says so, or says why not. */
+/** Copies text to the clipboard and announces success or failure. */
 export async function copyText(text: string, what: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
@@ -10,7 +10,7 @@ export async function copyText(text: string, what: string): Promise<void> {
   }
 }
 
-// Pages without the clipboard permission may still copy what is selected.
+// Fallback for pages without the clipboard permission.
 function copyBySelection(text: string): boolean {
   const area = document.createElement('textarea')
   area.value = text

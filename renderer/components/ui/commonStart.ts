@@ -1,4 +1,3 @@
-/** What all completions begin with. */
 export function commonStart(texts: readonly string[]): string {
   const [first = '', ...others] = texts
   let length = first.length

@@ -1,7 +1,7 @@
 /**
- * Presentational components on the design tokens of `tokens.css`. They take what they show as
- * props, fetch nothing, and know nothing of clusters. Colour means one of four things, each with
- * a shape of its own (`Meaning`); everything works by keyboard.
+ * Presentational components built on `tokens.css`. They receive data through props and have no cluster
+ * access. Each of the four status colors also has a distinct shape, and every component is keyboard
+ * accessible.
  */
 export { Age, momentText, useAge } from './Age.tsx'
 export { formatDuration } from './age.ts'

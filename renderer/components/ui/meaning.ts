@@ -1,7 +1,7 @@
 import styles from './meaning.module.css'
 
-/** The four meanings that colour may carry. Each has a shape of its own besides its colour. */
+/** The four statuses that color can convey. Each also has a distinct shape. */
 export type Meaning = 'good' | 'warning' | 'bad' | 'unknown'
 
-/** Class that colours by a meaning. */
+/** The CSS color class for each status. */
 export const meaningColour = styles as Readonly<Record<Meaning, string>>

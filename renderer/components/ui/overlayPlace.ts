@@ -1,7 +1,4 @@
-/**
- * Where menus, popovers and dialogs go: a landmark of index.html, so that nothing of the page
- * lies outside of one.
- */
+/** Renders overlays inside a landmark in index.html, so that all content belongs to a landmark. */
 export function overlayPlace(): { readonly UNSTABLE_portalContainer: Element } {
   return { UNSTABLE_portalContainer: document.getElementById('overlays') ?? document.body }
 }

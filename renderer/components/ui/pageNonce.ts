@@ -1,4 +1,4 @@
-/** What styles that are made at run time must carry, by the content security policy of the page. */
+/** Returns the CSP nonce required by styles that are created at run time. */
 export function pageNonce(): string {
   return document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
 }

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 
-/** Whether the window is at least so many pixels wide, now and as it changes. */
+/** Returns whether the window is at least `pixels` wide. Updates on resize. */
 export function useIsWider(pixels: number): boolean {
   return useSyncExternalStore(
     changed => {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-/** True once so many milliseconds have passed since mounting: work that is quick shows no sign of itself. */
+/** Returns true once `delayMs` has passed since mount. Use it to avoid flashing a loading indicator. */
 export function useLater(milliseconds: number): boolean {
   const [isLater, setIsLater] = useState(false)
   useEffect(() => {

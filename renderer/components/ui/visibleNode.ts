@@ -1,7 +1,7 @@
 import { Children, type ReactNode } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
 
-/** Children with the hidden characters of their own text marked; elements among them are left as they are. */
+/** Makes invisible characters visible in string children. Element children are unchanged. */
 export function visibleNode(node: ReactNode): ReactNode {
   if (typeof node === 'string') return visibleText(node)
   if (!Array.isArray(node)) return node

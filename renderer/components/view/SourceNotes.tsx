@@ -2,7 +2,7 @@ import { Age, Chip } from '#renderer/components/ui/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import styles from './SourceView.module.css'
 
-/** What must be said of the kinds that figures are made of: denied, stale, read in part. */
+/** Shows a note for each data source that is loading, unreadable, stale or incomplete. */
 export function SourceNotes({ sources }: { readonly sources: readonly OverviewSource[] }) {
   return sources.map(source => <SourceNote key={source.kind} source={source} />)
 }

@@ -10,25 +10,27 @@ import type { SchemaOf } from './reader.ts'
 import type { TextForm } from './reading.ts'
 
 export interface ManifestEditorHandle {
-  /** What others changed, by offsets of the text as `onChange` told it; not told as a change, and no step of the history. */
+  /**
+   * Applies external edits, with offsets into the text from `onChange`. Skips `onChange` and undo history.
+   */
   merge(edits: readonly TextEdit[]): void
-  /** Line and column from 1. */
+  /** Line and column are 1-based. */
   goTo(line: number, column: number): void
   focus(): void
 }
 
 export interface ManifestEditorProps {
   readonly label: string
-  /** With the line ends of its file, which it keeps. Another text than was told last takes its place; undo brings back the other. */
+  /** Line endings are preserved. Passing different text replaces the content as an undoable edit. */
   readonly text: string
   readonly onChange: (text: string) => void
   readonly placeholder?: string
   readonly isReadOnly?: boolean
   readonly autoFocus?: boolean
   readonly form?: TextForm
-  /** What others found, such as the server, by line and column. Must be the same list while it says the same. */
+  /** External problems, such as server errors. The array must be referentially stable. */
   readonly problems?: readonly EditorProblem[]
-  /** The schema of a kind, for checks, completion and documentation; null where there is none. Asked once for each kind. */
+  /** Loads a kind's schema for validation, completion and hover text. Called once per kind. */
   readonly schemaOf?: SchemaOf
   /** Turns on CEL checks and completion in policies and webhook configurations. */
   readonly cel?: CelSetup | null
@@ -39,8 +41,8 @@ export interface ManifestEditorProps {
 const none: readonly EditorProblem[] = []
 
 /**
- * Where manifests are written: problems marked as they are typed, with the list of them below,
- * completion and documentation from the schemas of the kinds. Tab indents; Escape, then Tab, leaves.
+ * A manifest editor with live validation, a problem list, and schema-based completion and hover text. Tab
+ * indents. Escape followed by Tab leaves the editor.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
   const { text, problems = none, isReadOnly = false, form = 'whole', cel = null, ref } = props
@@ -59,7 +61,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
       created.destroy()
     }
   }, [])
-  // At once: a key that came in between would be taken back by the text before it.
+  // Must be synchronous, or stale text would overwrite a keystroke typed in between.
   useLayoutEffect(() => view.current?.setText(text), [text])
   useEffect(() => view.current?.setLook(look), [look])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])

@@ -6,16 +6,16 @@ import styles from './ProblemList.module.css'
 interface ProblemListProps {
   readonly problems: readonly EditorProblem[]
   readonly onGoTo: (problem: EditorProblem) => void
-  /** Absent where nothing may be written. */
+  /** Omitted in read-only editors. */
   readonly onFix?: (problem: EditorProblem) => void
 }
 
 const marks = { error: '■', warning: '▲', note: '●' } as const
 const words = { error: 'Error', warning: 'Warning', note: 'Note' } as const
-/** Rows that are shown; the marks in the text show all. */
+/** Limits only the list. The editor marks every problem. */
 const mostRows = 100
 
-/** What is wrong with a text, by line. A row leads to its place; what can be mended has a button. */
+/** Lists problems by line. Clicking a row jumps to it, and fixable problems have a button. */
 export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
   const rest = problems.length - mostRows
   return (
@@ -28,7 +28,7 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
       {problems.length > 0 && (
         <ul className={styles.list}>
           {problems.slice(0, mostRows).map((problem, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: two problems may be equal in every word
+            // biome-ignore lint/suspicious/noArrayIndexKey: problems may be identical
             <li key={index} className={styles.row}>
               <button type="button" className={styles.place} onClick={() => onGoTo(problem)}>
                 <span

@@ -8,15 +8,14 @@ export interface YamlEditorProps {
   readonly label: string
   readonly text: string
   readonly onChange: (text: string) => void
-  /** Shown while it is empty. */
   readonly placeholder: string
-  /** What is wrong, at a line numbered from 1. */
+  /** An error to highlight. `line` is 1-based. */
   readonly problem?: { readonly line: number; readonly message: string } | null
   readonly isReadOnly?: boolean
   readonly autoFocus?: boolean
 }
 
-/** An editor of YAML. Tab leaves it, as it leaves every field. */
+/** A basic YAML editor. Tab moves focus instead of indenting. */
 export function YamlEditor(props: YamlEditorProps) {
   const { text, problem = null } = props
   const place = useRef<HTMLDivElement>(null)

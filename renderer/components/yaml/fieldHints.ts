@@ -12,7 +12,7 @@ interface CelHints {
   readonly functions: CelSetup['functions']
 }
 
-/** Completion of fields and values, and documentation under the pointer, from the schemas of the kinds. */
+/** Schema-based completion and hover documentation. */
 export function fieldHints(known: KnownSchema, cel: () => CelHints): Extension {
   return [
     autocompletion({
@@ -63,7 +63,7 @@ function complete({ state, pos, explicit }: CompletionContext, known: KnownSchem
       boost: rank,
       ...(info === '' ? {} : { info }),
       apply: (view, _option, from, to) => {
-        // What is there of the line already stays: a colon is not written twice.
+        // Do not insert a second colon if the line already has one.
         const rest = view.state.sliceDoc(to, view.state.doc.lineAt(to).to)
         const insert = /^\s*:/.test(rest) ? label : text
         view.dispatch({

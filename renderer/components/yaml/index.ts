@@ -1,7 +1,6 @@
 /**
- * YAML in the editor: the language, the page's tokens and the marks for hidden characters that every
- * editor shares; `YamlEditor`, in which an object is written; and `ManifestEditor`, in which manifests
- * are, with problems, completion and documentation. Large: import it when it is shown.
+ * YAML editing: shared CodeMirror extensions, the basic `YamlEditor`, and `ManifestEditor` with validation,
+ * completion and documentation. This module is large, so import it lazily.
  */
 export { completionStyles } from './look.ts'
 export { ManifestEditor, type ManifestEditorHandle, type ManifestEditorProps } from './ManifestEditor.tsx'

@@ -1,14 +1,14 @@
 import type { Text } from '@codemirror/state'
 
-/** A text with `\n` alone, and where its lines ended otherwise: the editor has one kind of line end. */
+/** Text normalized to `\n` for the editor, with the data needed to restore its line endings. */
 export interface SplitText {
   readonly text: string
   readonly lineEnd: '\n' | '\r\n'
-  /** Offsets in `text` of the line ends that are of the other kind. */
+  /** Offsets in `text` of the line endings that differ from `lineEnding`. */
   readonly odd: readonly number[]
 }
 
-/** The kind that most lines end in counts as the text's own. */
+/** Uses the most common line ending as the default. */
 export function splitEnds(whole: string): SplitText {
   const parts = whole.split('\r\n')
   if (parts.length === 1) return { text: whole, lineEnd: '\n', odd: [] }
@@ -28,7 +28,6 @@ export function splitEnds(whole: string): SplitText {
     : { text, lineEnd: '\n', odd: long }
 }
 
-/** The text as it was, with what was typed in it. */
 export function joinEnds(document: Text, lineEnd: '\n' | '\r\n', odd: ReadonlySet<number>): string {
   if (odd.size === 0) return document.sliceString(0, document.length, lineEnd)
   const other = lineEnd === '\n' ? '\r\n' : '\n'
@@ -42,7 +41,7 @@ export function joinEnds(document: Text, lineEnd: '\n' | '\r\n', odd: ReadonlySe
   return pieces.join('')
 }
 
-/** An offset in a text with its own line ends as one in the editor's text. */
+/** Maps an offset in the original text to the normalized text. */
 export function insideOffset(whole: string, offset: number): number {
   let count = 0
   for (let at = whole.indexOf('\r\n'); at >= 0 && at < offset; at = whole.indexOf('\r\n', at + 2)) count++

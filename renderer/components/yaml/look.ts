@@ -3,26 +3,25 @@ import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
-/** Wrapping, size and guides as extensions of the editor. */
+/** Returns the extensions for line wrapping, font size and indent guides. */
 export function lookOf({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
   return [
-    // Sizes follow the page's own, so that they grow with the browser's zoom and font size.
+    // Use rem so that the size scales with the browser's zoom and font size.
     EditorView.theme({ '&.cm-editor': { fontSize: `${fontSize / 16}rem` } }),
     wraps ? EditorView.lineWrapping : [],
     indentGuides ? [guides, guideTheme] : [],
   ]
 }
 
-/** Deeper levels have no further guides. */
 const mostLevels = 16
 
-/** How many levels of two spaces a line lies deep. */
+/** Returns a line's indentation depth, at two spaces per level. */
 export function levelsOf(text: string): number {
   const spaces = text.length - text.trimStart().length
   return spaces === text.length ? 0 : Math.min(mostLevels, Math.floor(spaces / 2))
 }
 
-// The page's policy forbids styles on elements: each depth has a class of its own.
+// The CSP forbids inline styles, so each depth has its own class.
 const marks = Array.from({ length: mostLevels + 1 }, (_, levels) =>
   Decoration.line({ class: `guides guides${levels}` }),
 )

@@ -25,13 +25,13 @@ import { replacementOf } from './replacement.ts'
 import { writing } from './writing.ts'
 import { yamlLook } from './yamlLook.ts'
 
-/** A problem of a text, by line and column from 1. */
+/** Line and column are 1-based. */
 export interface EditorProblem {
   readonly severity: ProblemSeverity
   readonly message: string
   readonly line: number
   readonly column: number
-  /** Characters that are marked; the rest of the line where it is absent. */
+  /** The number of characters to mark. Defaults to the rest of the line. */
   readonly length?: number
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
@@ -43,16 +43,16 @@ export interface ManifestViewSources {
   readonly isReadOnly: boolean
   readonly onChange: (text: string) => void
   readonly schemaOf: SchemaOf
-  /** All that is wrong: what was read, then what came from outside. */
+  /** Called with both validation problems and external problems. */
   readonly onProblems: (problems: readonly EditorProblem[]) => void
 }
 
-/** Milliseconds without a key before a text is read; a long one is read less often. */
+/** Validation is debounced, for longer if the text is long. */
 const pause = 120
 const longPause = 450
 const longText = 200_000
 
-/** The editor of manifests without React: text with its own line ends, problems, completion. */
+/** The CodeMirror view behind ManifestEditor. Handles line endings, problems and completion. */
 export class ManifestView {
   readonly #view: EditorView
   readonly #reader: ManifestReader
@@ -66,7 +66,7 @@ export class ManifestView {
   #functions: CelSetup['functions'] = []
   #timer: number | undefined
   #wanted = 0
-  /** Set while the text comes from outside, so that it is not told as written. */
+  /** Suppresses `onChange` during programmatic updates. */
   #isSetting = false
 
   constructor(parent: HTMLElement, sources: ManifestViewSources) {
@@ -88,7 +88,7 @@ export class ManifestView {
       this.#look.of([]),
       this.#editable.of(EditorState.readOnly.of(isReadOnly)),
       yamlLook,
-      // A carriage return alone stays a character, and is shown as one.
+      // Treat a lone carriage return as a visible character, not a line break.
       EditorState.lineSeparator.of('\n'),
       EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?/g, '\n')),
       oddEnds,
@@ -106,14 +106,14 @@ export class ManifestView {
         ...historyKeymap,
         ...searchKeymap,
         ...foldKeymap,
-        // That key is the view's: it asks for a dry run.
+        // Mod-Enter is reserved for starting a dry run.
         ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'),
         indentWithTab,
       ]),
     ]
   }
 
-  /** With the line ends that it came with. */
+  /** The text with its original line endings. */
   get text(): string {
     return joinEnds(this.#view.state.doc, this.#lineEnd, oddEndsOf(this.#view.state))
   }
@@ -128,12 +128,12 @@ export class ManifestView {
     this.#isSetting = false
   }
 
-  /** Replacements in the text with its own line ends, as one step of the history. The cursor keeps its place. */
+  /** Applies edits as one undo step and preserves the cursor. Offsets refer to `text`. */
   applyEdits(edits: readonly TextEdit[]): void {
     this.#view.dispatch({ changes: this.#changesOf(edits), userEvent: 'input' })
   }
 
-  /** The same for what others changed: it is not told as written, and no undo takes it back. */
+  /** Like `applyEdits`, but for external changes: skips `onChange` and the undo history. */
   merge(edits: readonly TextEdit[]): void {
     this.#isSetting = true
     this.#view.dispatch({ changes: this.#changesOf(edits), annotations: Transaction.addToHistory.of(false) })
@@ -168,7 +168,7 @@ export class ManifestView {
     this.#wanted = this.#reader.setCel(setup)
   }
 
-  /** What others say of the text, such as the server: marked beside what was read in it. */
+  /** Sets external problems, such as server errors, to show alongside validation results. */
   setProblems(problems: readonly EditorProblem[]): void {
     this.#outside = problems
     this.#show()
@@ -206,7 +206,7 @@ export class ManifestView {
 
   #take({ problems, scopes }: Reading, number: number): void {
     this.#scopes = scopes
-    // A schema that came in between makes the reader read once more.
+    // The validator also reruns on its own when a schema loads, which advances the version.
     this.#wanted = Math.max(this.#wanted, number)
     if (number !== this.#wanted) return
     this.#read = problems.map(({ severity, message, line, column, from, to, fix }) => ({
@@ -241,7 +241,7 @@ export class ManifestView {
   }
 }
 
-/** Goes there, and says what is wrong to those who do not see the mark. */
+/** Jumps to the next or previous problem and announces it to screen readers. */
 function tellProblem(view: EditorView, step: 1 | -1): boolean {
   const problem = goToProblem(view, step)
   if (problem !== null) announce(problem.message)

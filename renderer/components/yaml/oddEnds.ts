@@ -1,6 +1,6 @@
 import { type EditorState, MapMode, RangeSet, RangeValue, StateEffect, StateField } from '@codemirror/state'
 
-/** Marks a line end that is of the other kind than most. */
+/** Marks a line ending that differs from the document's default. */
 class OddEnd extends RangeValue {
   override startSide = 1
   override endSide = 1
@@ -12,7 +12,7 @@ const mark = new OddEnd()
 
 export const setOddEnds = StateEffect.define<readonly number[]>()
 
-/** Line ends of the other kind, which move with the text and go with their lines. */
+/** Tracks these line endings through edits, and drops them when their lines are deleted. */
 export const oddEnds = StateField.define<RangeSet<OddEnd>>({
   create: () => RangeSet.empty,
   update: (ends, { effects, changes, docChanged }) => {

@@ -4,22 +4,22 @@ export interface Lines {
   line(number: number): string
 }
 
-/** Where in its object a line is. `[]` stands for any item of a list. */
+/** A line's position within its object. In `path`, `[]` represents a list item. */
 export interface LinePlace {
   readonly path: readonly string[]
-  /** Fields that stand beside it already. */
+  /** Keys already present in the same mapping. */
   readonly siblings: readonly string[]
   readonly apiVersion: string
   readonly kind: string
 }
 
 interface ReadLine {
-  /** Columns of the dashes before the first word. */
+  /** Columns of the leading list dashes. */
   readonly dashes: readonly number[]
-  /** Of the first word; -1 where the line says nothing. */
+  /** The column where the content starts, or -1 if there is none. */
   readonly column: number
   readonly key: string | null
-  /** What stands behind the colon, without comments. */
+  /** The text after the colon, without comments. */
   readonly value: string
 }
 
@@ -44,9 +44,8 @@ function unquoted(key: string): string {
 }
 
 /**
- * The place of what begins at a column of a line, read from the indentation of the lines above: it
- * works while a text is being written and is no YAML yet. Flow style is not looked into.
- * @param number of the line, from 1
+ * Infers the path at a position from the indentation of preceding lines, so that it works on incomplete YAML.
+ * Flow style is not supported. `lineNumber` is 1-based.
  */
 export function placeOfLine(lines: Lines, number: number, column: number): LinePlace {
   const path: string[] = []
@@ -77,7 +76,7 @@ export function placeOfLine(lines: Lines, number: number, column: number): LineP
   return { path, siblings: siblingsOf(lines, number, column), ...kindOf(lines, number) }
 }
 
-/** Nothing, an anchor or a tag: what is indented further belongs to the key. */
+/** A key starts a nested block if its value is empty, an anchor or a tag. */
 function opensBlock(value: string): boolean {
   return value === '' || /^[&!]\S*$/.test(value)
 }
@@ -108,7 +107,7 @@ function siblingsOf(lines: Lines, number: number, column: number): readonly stri
   return found
 }
 
-/** What the document of a line says that it is. */
+/** Finds the apiVersion and kind of the document that contains a line. */
 function kindOf(lines: Lines, number: number): { readonly apiVersion: string; readonly kind: string } {
   const found = { apiVersion: '', kind: '' }
   const take = (text: string): boolean => {

@@ -18,7 +18,7 @@ import {
 
 export type ProblemSeverity = 'error' | 'warning' | 'note'
 
-/** A problem at its place in the editor's text. */
+/** A problem with its offsets in the document. */
 export interface PlacedProblem {
   readonly severity: ProblemSeverity
   readonly message: string
@@ -38,7 +38,7 @@ export function showProblems(view: EditorView, problems: readonly PlacedProblem[
   view.dispatch({ effects: setProblems.of(problems) })
 }
 
-/** Problems move with the text until they are told anew. */
+/** Maps problem ranges through edits until new problems are set. */
 const problemField = StateField.define<Marked>({
   create: () => ({ problems: [], decorations: Decoration.none, markers: RangeSet.empty }),
   update: (marked, { effects, changes, docChanged, state }) => {
@@ -76,7 +76,7 @@ class Marker extends GutterMarker {
   override toDOM(): Node {
     const mark = document.createElement('span')
     mark.className = `problemMark ${classOf[this.severity]}`
-    // Each kind has a shape of its own, so that colour is not needed to tell them.
+    // Each severity has a distinct shape, so that it does not rely on color.
     mark.textContent = { error: '■', warning: '▲', note: '●' }[this.severity]
     return mark
   }
@@ -104,7 +104,7 @@ function markedAs(problems: readonly PlacedProblem[], text: Text): Marked {
   }
 }
 
-/** Goes to the problem after the cursor, or before it, and round at the end. */
+/** Moves the cursor to the next or previous problem, wrapping around. */
 export function goToProblem(view: EditorView, step: 1 | -1): PlacedProblem | null {
   const problems = problemsIn(view.state)
   const { head } = view.state.selection.main
@@ -122,7 +122,7 @@ function problemsAround(state: EditorState, from: number, to: number): readonly 
   return problemsIn(state).filter(problem => problem.from <= to && problem.to >= from)
 }
 
-/** Messages of the problems at a place, above it. */
+/** Shows the messages of the problems under the pointer. */
 const tooltip = hoverTooltip(
   (view, position): Tooltip | null => {
     const found = problemsAround(view.state, position, position)

@@ -8,8 +8,8 @@ import { schemaKey } from './schemaKey.ts'
 export type SchemaOf = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
 /**
- * Reads texts in a thread of its own, the latest one always and never two at once, and gets the
- * schemas of the kinds that it finds in them.
+ * Validates text in a worker, one run at a time, always using the latest text. Loads the schemas of the kinds
+ * that it finds.
  */
 export class ManifestReader {
   readonly #thread = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
@@ -31,13 +31,13 @@ export class ManifestReader {
   #isClosed = false
   #form: TextForm = 'whole'
 
-  /** @param told what was read of the latest text; `number` is what `read` gave for it */
+  /** @param onResult Receives the result for the latest text, and the version that `validate` returned. */
   constructor(schemaOf: SchemaOf, told: (reading: Reading, number: number) => void) {
     this.#schemaOf = schemaOf
     this.#told = told
   }
 
-  /** The schema of a kind as far as it is here; asks for it otherwise. */
+  /** Returns a cached schema. On a cache miss, starts loading it and returns null. */
   readonly known = (apiVersion: string, kind: string): SchemaSet | null => {
     if (apiVersion === '' || kind === '') return null
     const schema = this.#schemas.get(schemaKey(apiVersion, kind))
@@ -83,7 +83,7 @@ export class ManifestReader {
   async #ask(apiVersion: string, kind: string): Promise<void> {
     const key = schemaKey(apiVersion, kind)
     this.#schemas.set(key, null)
-    // Without a schema there is less to say; the dry run says the rest.
+    // Without a schema, validation is limited and the dry run reports the remaining errors.
     const schema = await this.#schemaOf(apiVersion, kind).catch(() => null)
     if (this.#isClosed) return
     this.#schemas.set(key, schema)

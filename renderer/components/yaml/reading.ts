@@ -6,17 +6,17 @@ import type { ManifestProblem } from '#shared/manifest/problems.ts'
 import { schemaProblems } from '#shared/manifest/schemaProblems.ts'
 import { schemaKey } from './schemaKey.ts'
 
-/** `partial`: what its kind requires may be missing, since it is applied to what has it. A `patch` need be no object. */
+/** A `partial` manifest may omit required fields. A `patch` need not be a Kubernetes object. */
 export type TextForm = 'whole' | 'partial' | 'patch'
 
 export interface Reading {
   readonly problems: readonly ManifestProblem[]
-  /** Kinds of the documents: what schemas are wanted of. */
+  /** The kinds whose schemas are needed. */
   readonly kinds: readonly { readonly apiVersion: string; readonly kind: string }[]
   readonly scopes: readonly CelScope[]
 }
 
-/** What is wrong with a text, by itself and against the schemas that are known. */
+/** Checks syntax, then validates against the loaded schemas. */
 export function readProblems(
   text: string,
   schemas: ReadonlyMap<string, SchemaSet | null>,
@@ -48,7 +48,7 @@ export function readProblems(
 
 const grade = { error: 0, warning: 1, note: 2 } as const
 
-/** Of what is said of one place, only the gravest: the others are the same in other words. */
+/** Keeps only the most severe problem at each offset, since the others restate it. */
 function withoutDoubles(problems: readonly ManifestProblem[]): readonly ManifestProblem[] {
   const sorted = problems.toSorted((a, b) => a.from - b.from || grade[a.severity] - grade[b.severity])
   return sorted.filter(({ from }, index) => from !== sorted[index - 1]?.from)

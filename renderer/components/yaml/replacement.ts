@@ -1,4 +1,4 @@
-/** The smallest single replacement that turns one text into another, so that the view keeps its place. */
+/** Returns the smallest single edit between two texts, which preserves the scroll position. */
 export function replacementOf(
   before: string,
   after: string,

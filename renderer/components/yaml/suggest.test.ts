@@ -38,7 +38,7 @@ const schema = {
 const known = (apiVersion: string, kind: string) =>
   apiVersion === 'apps/v1' && kind === 'Deployment' ? schema : null
 
-/** Lines of a text, and the place of the `|` in it. */
+/** Splits text into lines and locates the `|` cursor marker. */
 function at(text: string): { readonly lines: Lines; readonly number: number; readonly column: number } {
   const before = text.slice(0, text.indexOf('|'))
   const lines = text.replace('|', '').split('\n')

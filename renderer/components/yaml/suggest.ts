@@ -4,23 +4,23 @@ import { type Lines, placeOfLine, readLine } from './outline.ts'
 
 export interface Suggestion {
   readonly label: string
-  /** What is put in for it. */
+  /** The text to insert. */
   readonly text: string
   readonly detail: string
   readonly info: string
-  /** Higher stands first. */
+  /** Higher ranks are listed first. */
   readonly rank: number
 }
 
 export interface Suggestions {
-  /** Column from which on it stands, from 0. */
+  /** The zero-based column where the completion starts. */
   readonly from: number
   readonly options: readonly Suggestion[]
 }
 
 export type KnownSchema = (apiVersion: string, kind: string) => SchemaSet | null
 
-/** What may stand where the cursor is: a field's name, or one of the values that a field takes. */
+/** Returns field name or value completions for a cursor position. */
 export function suggestionsAt(
   lines: Lines,
   number: number,
@@ -51,7 +51,7 @@ function fieldsAt(lines: Lines, number: number, column: number, known: KnownSche
   return place.names.filter(name => !siblings.includes(name)).map(name => fieldOf(name, place, column))
 }
 
-/** Where nothing is known of the kind yet. */
+/** Offered when no schema is available. */
 const firstFields = ['apiVersion', 'kind', 'metadata', 'spec'].map(
   (label, index): Suggestion => ({ label, text: `${label}: `, detail: '', info: '', rank: 10 - index }),
 )
@@ -105,7 +105,7 @@ function placeAt(
 const stepsOf = (path: readonly string[]): readonly (string | number)[] =>
   path.map(step => (step === '[]' ? 0 : step))
 
-/** Type in words: `list of string`, `integer (int32)`. */
+/** For example `list of string` or `integer (int32)`. */
 export function typeText(place: SchemaPlace): string {
   if (place.isIntOrString) return 'integer or string'
   if (place.type === 'array') {
@@ -116,16 +116,16 @@ export function typeText(place: SchemaPlace): string {
 }
 
 export interface FieldHint {
-  /** `spec.replicas`. */
+  /** The field path, such as `spec.replicas`. */
   readonly title: string
   readonly type: string
   readonly text: string
-  /** Columns of the key, from 0. */
+  /** The key's zero-based column range. */
   readonly from: number
   readonly to: number
 }
 
-/** What the schema says of the field whose key stands at a column of a line. */
+/** Returns the schema documentation for the key at a position. */
 export function hintAt(lines: Lines, number: number, column: number, known: KnownSchema): FieldHint | null {
   const read = readLine(lines.line(number))
   if (read.key === null || column < read.column || column > read.column + read.key.length) return null

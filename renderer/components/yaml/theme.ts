@@ -1,6 +1,6 @@
 import { EditorView } from '@codemirror/view'
 
-/** The editor in the page's tokens; both themes at once, since the tokens change by themselves. */
+/** Uses the app's CSS tokens, so one theme covers both light and dark mode. */
 export const theme = EditorView.theme({
   '&': {
     height: '100%',
@@ -81,7 +81,7 @@ export const theme = EditorView.theme({
     fontSize: '16px',
   },
   '.cm-panel.cm-search [name=close]:hover': { backgroundColor: 'var(--control)', color: 'var(--text-1)' },
-  // Nothing can be replaced where nothing can be written.
+  // Hide the replace controls, which do not apply to read-only views.
   '.cm-panel.cm-search [name=replace], .cm-panel.cm-search [name=replaceAll]': { display: 'none' },
   '.cm-tooltip': {
     maxWidth: '520px',

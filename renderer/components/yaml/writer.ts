@@ -16,12 +16,12 @@ export interface WriterSources {
 }
 
 interface LineProblem {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number
   readonly message: string
 }
 
-/** The editor as a writer of YAML, with the line that cannot be read marked. */
+/** A YAML editor that highlights the line of a parse error. */
 export class YamlWriter extends TextEditor {
   constructor(parent: HTMLElement, { label, text, placeholder: hint, isReadOnly, onChange }: WriterSources) {
     const extensions = [
@@ -43,7 +43,7 @@ export class YamlWriter extends TextEditor {
 
 const setProblem = StateEffect.define<LineProblem | null>()
 
-/** The line of the problem is marked until the text changes or another problem is told. */
+/** Highlights the problem's line until the problem is replaced or cleared. */
 const problemField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update: (marks, { effects, changes, state }) => {

@@ -4,7 +4,7 @@ import { search } from '@codemirror/search'
 import type { Extension } from '@codemirror/state'
 import { drawSelection, highlightActiveLine, highlightActiveLineGutter, lineNumbers } from '@codemirror/view'
 
-/** What every editor in which YAML is written has. */
+/** Extensions shared by all editable YAML editors. */
 export const writing: Extension = [
   lineNumbers(),
   foldGutter({ openText: '▾', closedText: '▸' }),

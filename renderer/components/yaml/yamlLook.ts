@@ -7,7 +7,7 @@ import { pageNonce } from '#renderer/components/ui/index.ts'
 import { hiddenCharacters, hiddenMark } from '#shared/kube/index.ts'
 import { theme } from './theme.ts'
 
-/** The panel for finding, in the words and letters of the rest of the page. */
+/** Matches the search panel's labels to the app's wording and capitalization. */
 const findWords = EditorState.phrases.of({
   next: 'Next',
   previous: 'Previous',
@@ -18,7 +18,7 @@ const findWords = EditorState.phrases.of({
   close: 'Close',
 })
 
-/** Hidden characters as the same marks as everywhere. Copying still gives the characters. */
+/** Renders invisible characters with the app's standard markers. Copying preserves the originals. */
 const hiddenMarks = highlightSpecialChars({
   addSpecialChars: hiddenCharacters,
   render: codePoint => {
@@ -37,7 +37,7 @@ const highlighting = HighlightStyle.define([
   { tag: [tags.separator, tags.punctuation, tags.meta, tags.comment], color: 'var(--text-2)' },
 ])
 
-/** What every editor of YAML has: the language, the page's tokens and words, marks for hidden characters. */
+/** Extensions shared by all YAML editors and viewers. */
 export const yamlLook: Extension = [
   EditorView.cspNonce.of(pageNonce()),
   hiddenMarks,

@@ -10,7 +10,7 @@ export interface EventDetailProps {
   readonly group: EventGroup
 }
 
-/** One group of events in full. */
+/** The details pane for a group of similar events. */
 export function EventDetail({ context, group }: EventDetailProps) {
   const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
   return (

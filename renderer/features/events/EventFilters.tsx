@@ -11,7 +11,7 @@ export interface EventFiltersProps {
   readonly onFilter: (filter: EventFilter) => void
 }
 
-/** Which events are shown: by type, reason, kind, namespace and text. */
+/** Filters events by type, reason, kind, namespace and text. */
 export function EventFilters({ events, filter, onFilter }: EventFiltersProps) {
   const warnings = events.types.find(({ value }) => value === 'Warning')?.groups ?? 0
   const isWarnings = filter.types.length === 1 && filter.types[0] === 'Warning'

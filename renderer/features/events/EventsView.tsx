@@ -26,10 +26,10 @@ const columns = [
 /** The details pane has the other fields. */
 const narrowColumns = columns.slice(0, 5)
 const newestFirst = { column: 'Last seen', descending: false }
-/** Where the detail fits beside the list. Pixels. */
+/** The minimum window width, in pixels, at which the details fit beside the list. */
 const roomy = 1150
 
-/** Events of the cluster, live: those alike in one row each. */
+/** A live list of cluster events, with similar events grouped into one row. */
 export function EventsView({ context }: { readonly context: ContextId }) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
   const { value, error } = useEventGroups(context, filter)

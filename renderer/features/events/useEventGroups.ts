@@ -11,7 +11,7 @@ interface Groups {
   readonly error: AppErrorBody | null
 }
 
-/** The groups that pass a filter, live. A new filter goes to the stream that is open. */
+/** Streams the event groups that match a filter. Filter changes update the open stream. */
 export function useEventGroups(context: ContextId, filter: EventFilter): Groups {
   const [state, setState] = useState<Groups & { readonly context: ContextId }>({
     context,
@@ -42,7 +42,7 @@ export function useEventGroups(context: ContextId, filter: EventFilter): Groups 
   }, [context, isLooked])
   useEffect(() => opened.current?.setBackground(!isActive))
   const text = JSON.stringify(filter)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text stands for the filter
+  // biome-ignore lint/correctness/useExhaustiveDependencies: filterKey compares the filter by value
   useEffect(() => {
     if (JSON.stringify(latest.current) === text) return
     latest.current = filter

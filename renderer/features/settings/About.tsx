@@ -5,7 +5,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 
-/** What runs here, in a form that goes into a report. */
+/** Version and platform details, for copying into a bug report. */
 export function About() {
   const { value, error } = useCall('diagnostics.info', {})
   if (error !== null) return <p role="alert">{error.message}</p>
@@ -35,7 +35,7 @@ export function About() {
   )
 }
 
-/** Read only when asked for: it is a long text. */
+/** The license text is large, so it is loaded on demand. */
 function Licences() {
   const [isShown, setIsShown] = useState(false)
   const { value, error, isLoading } = useCall('settings.licences', isShown ? {} : null)

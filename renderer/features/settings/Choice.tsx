@@ -8,7 +8,6 @@ export interface ChoiceProps {
   readonly onChange: (id: string) => void
 }
 
-/** One of a few, all in sight. */
 export function Choice({ label, options, value, onChange }: ChoiceProps) {
   const name = useId()
   return (

@@ -6,7 +6,7 @@ import { leftOutPaths, withoutPath } from './leftOut.ts'
 import { Line, Lines, Note } from './parts.tsx'
 import { save } from './save.ts'
 
-/** What comparisons overlook, as it was chosen there or here. */
+/** Settings for the fields that comparisons hide or ignore. */
 export function CompareChoices() {
   const compare = useSettings()?.compare
   if (compare === undefined) return null

@@ -8,7 +8,7 @@ import { Line, Lines, Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { save, without } from './save.ts'
 
-/** Protection and confirmation by patterns, and everything that was chosen for single contexts. */
+/** Read-only patterns, typed-confirmation patterns and per-context settings. */
 export function ContextChoices() {
   const settings = useSettings()
   const contexts = useContextList()?.contexts ?? []

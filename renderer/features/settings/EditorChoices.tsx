@@ -8,7 +8,6 @@ import { save } from './save.ts'
 
 const sizes = [10, 11, 12, 13, 14, 16, 18, 20, 24]
 
-/** How objects are shown as YAML. */
 export function EditorChoices() {
   const editor = useSettings()?.editor
   if (editor === undefined) return null

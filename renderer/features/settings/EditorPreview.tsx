@@ -1,4 +1,4 @@
-// biome-ignore-all lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+// biome-ignore-all lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import styles from './EditorPreview.module.css'
 
@@ -15,12 +15,12 @@ const lines = [
 ]
 const managed = ['metadata:', '  managedFields:', '    - manager: kubectl', '      operation: Apply']
 
-/** A few lines as they will look. */
+/** Renders sample YAML with the given editor settings. */
 export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
   const shown = editor.showsManagedFields ? [...managed, ...lines] : lines
   const look = [styles.preview, editor.wraps ? styles.wraps : '', editor.indentGuides ? styles.guides : '']
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a group that may scroll, no set of fields
+    // biome-ignore lint/a11y/useSemanticElements: this is a scroll container, not a fieldset
     <div
       role="group"
       className={look.join(' ')}

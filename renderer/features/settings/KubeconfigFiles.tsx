@@ -6,7 +6,6 @@ import { visibleText } from '#shared/kube/index.ts'
 import { Line, Lines, Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 
-/** The dialogs by which kubeconfigs are added. */
 export type AddDoor = 'path' | 'paste'
 
 const from = {
@@ -16,7 +15,7 @@ const from = {
   pasted: 'pasted',
 } as const
 
-/** Every file that is read for contexts, and the paths that the user added. */
+/** Lists the loaded kubeconfig files and the paths that the user added. */
 export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) => void }) {
   const files = useContextList()?.files ?? []
   const added = useSettings()?.kubeconfigPaths ?? []
@@ -94,7 +93,7 @@ function FileState({ file }: { readonly file: KubeconfigFile }) {
   const { contexts, problem } = file
   if (problem === undefined)
     return <span className={styles.note}>{contexts === 1 ? '1 context' : `${contexts} contexts`}</span>
-  // Having no file at the default place is how most machines without a cluster look.
+  // A missing default kubeconfig is normal on a machine without clusters.
   if (file.from === 'default' && problem.kind === 'gone')
     return <span className={styles.note}>not found</span>
   return (

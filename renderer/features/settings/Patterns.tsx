@@ -8,16 +8,16 @@ import styles from './SettingsView.module.css'
 
 interface PatternsProps {
   readonly title: string
-  /** What comes of a match. */
+  /** Describes the effect of a match. */
   readonly children: ReactNode
-  /** Name the field and the list. */
+  /** Accessible labels of the input and the list. */
   readonly labels: { readonly field: string; readonly list: string }
   readonly patterns: readonly string[]
   readonly contexts: readonly ContextEntry[]
   readonly onChange: (patterns: string[]) => void
 }
 
-/** Patterns of context names, each with the contexts it fits now, and one that is typed with those it would fit. */
+/** Edits a list of context name patterns and previews the contexts that each one matches. */
 export function Patterns({ title, children, labels, patterns, contexts, onChange }: PatternsProps) {
   const [text, setText] = useState('')
   const pattern = text.trim()

@@ -26,13 +26,13 @@ const sections = [
 type SectionId = (typeof sections)[number]['id']
 
 export interface SettingsViewProps {
-  /** The part of the address that names a section; the first one without. */
+  /** The section ID from the URL. Defaults to the first section. */
   readonly section: string | undefined
-  /** Shows the dialog by which kubeconfigs are added. */
+  /** Opens a dialog for adding a kubeconfig. */
   readonly onDoor: (door: AddDoor) => void
 }
 
-/** Preferences in sections, each with an address of its own. What is chosen holds at once. */
+/** The settings page. Each section has its own URL, and changes apply immediately. */
 export function SettingsView({ section, onDoor }: SettingsViewProps) {
   const settings = useSettings()
   if (settings === null) return null

@@ -7,7 +7,7 @@ import { Note } from './parts.tsx'
 import styles from './Shortcuts.module.css'
 import { save, without } from './save.ts'
 
-/** All shortcuts; those of ours can be given other keys. */
+/** Lists all shortcuts and lets the user rebind the configurable ones. */
 export function Shortcuts() {
   const chosen = useSettings()?.shortcuts
   const [recording, setRecording] = useState<Recording | null>(null)
@@ -46,14 +46,14 @@ export function Shortcuts() {
 
 interface Recording {
   readonly id: string
-  /** Change may be pressed again while a key is waited for. */
+  /** Resets the recorder if Change is pressed again while recording. */
   readonly attempt: number
 }
 
 interface ShortcutLineProps {
   readonly shortcut: Shortcut
   readonly chosen: ChosenKeys
-  /** Counts up with every press of Change; null while no key is waited for. */
+  /** Incremented on each press of Change. Null if not recording. */
   readonly attempt: number | null
   readonly onRecord: (id: string | null) => void
 }
@@ -120,7 +120,7 @@ interface RecorderProps {
   readonly onDone: () => void
 }
 
-/** Takes the next key for an action; one that is taken names its holder and may be taken over. */
+/** Records the next key press as the shortcut. On a conflict, offers to reassign the key. */
 function Recorder({ id, what, chosen, onDone }: RecorderProps) {
   const [refused, setRefused] = useState<{ readonly chord: Chord; readonly holder: Shortcut | null } | null>(
     null,
@@ -145,7 +145,7 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
   }
   const holder = refused?.holder ?? null
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: Esc leaves from each of the buttons inside
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Esc bubbling from the buttons inside
     <div
       className={styles.recorder}
       onKeyDown={event => {
@@ -157,7 +157,7 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
       <button
         type="button"
         className={styles.field}
-        // biome-ignore lint/a11y/noAutofocus: it was asked for by the button before it
+        // biome-ignore lint/a11y/noAutofocus: the user just pressed Change
         autoFocus
         aria-label={`New shortcut: ${what}`}
         onKeyDown={onKeyDown}
@@ -179,7 +179,7 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
   )
 }
 
-/** The settings' own form, which may be written to. */
+/** Copies the overrides into the mutable form that settings use. */
 function lists(chosen: ChosenKeys): Record<string, string[]> {
   return Object.fromEntries(Object.entries(chosen).map(([id, keys]) => [id, [...keys]]))
 }

@@ -9,7 +9,7 @@ import { StoredFiles } from './StoredFiles.tsx'
 import { save } from './save.ts'
 import { Transfer } from './Transfer.tsx'
 
-/** What is kept on this machine, how much it is, and how to be rid of it. */
+/** Shows the data stored on this machine and lets the user delete it. */
 export function Storage() {
   const settings = useSettings()
   if (settings === null) return null
@@ -64,7 +64,7 @@ function Dumps() {
   )
 }
 
-/** What the settings remember besides choices, and an empty one of each. */
+/** Lists the state that is saved alongside the preferences. */
 function Remembered({ settings }: { readonly settings: Settings }) {
   const kept: readonly {
     readonly title: string

@@ -11,9 +11,9 @@ import { type Counts, storedText } from './storedText.ts'
 interface Words {
   readonly title: string
   readonly clear: string
-  /** Null: nothing is lost that anybody would miss. */
+  /** Null if clearing needs no confirmation. */
   readonly ask: string | null
-  /** What is lost. */
+  /** Describes the data that is lost. */
   readonly consequence: string
 }
 
@@ -50,7 +50,7 @@ const words: Readonly<Record<StoredWhat, Words>> = {
 
 const anyEntry = { search: '', context: '', from: 0, count: 1 }
 
-/** Files of this machine with their sizes, each with the way to be rid of it. */
+/** Lists the stored files with their sizes and a button to clear each one. */
 export function StoredFiles() {
   const pasted = useContextList()?.files.filter(file => file.from === 'pasted').length ?? 0
   const drafts = useStream('writes.drafts', {}).value ?? []

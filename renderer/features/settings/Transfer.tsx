@@ -7,7 +7,7 @@ import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { exportedText, parseImport } from './transferText.ts'
 
-/** Settings as text, to take them to another machine. */
+/** Exports and imports settings as JSON. */
 export function Transfer({ settings }: { readonly settings: Settings }) {
   const [isImporting, setIsImporting] = useState(false)
   return (

@@ -1,5 +1,2 @@
-/**
- * The settings view: appearance, kubeconfig files, what was chosen for contexts, the editor,
- * comparisons, shortcuts, and what is kept on this machine.
- */
+/** The settings view: appearance, kubeconfig files, contexts, editor, compare, shortcuts and storage. */
 export { SettingsView } from './SettingsView.tsx'

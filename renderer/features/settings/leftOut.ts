@@ -3,21 +3,21 @@ import { without } from './save.ts'
 
 type Paths = Settings['compare']['paths']
 
-/** A path that comparisons leave out. */
+/** A field path that comparisons ignore. */
 export interface LeftOut {
-  /** As `apps/deployments`; empty for all kinds. */
+  /** For example `apps/deployments`. Empty means all kinds. */
   readonly kind: string
   readonly path: string
 }
 
-/** Those of all kinds first, then kind by kind, in the order in which they were added. */
+/** Returns global paths first, then paths grouped by kind, each in insertion order. */
 export function leftOutPaths(paths: Paths): readonly LeftOut[] {
   return Object.keys(paths)
     .sort()
     .flatMap(kind => (paths[kind] ?? []).map(path => ({ kind, path })))
 }
 
-/** The paths without one; a kind that has none left goes too. */
+/** Removes a path, and removes its kind if no paths remain. */
 export function withoutPath(paths: Paths, { kind, path }: LeftOut): Paths {
   const rest = (paths[kind] ?? []).filter(other => other !== path)
   return rest.length === 0 ? without(paths, kind) : { ...paths, [kind]: rest }

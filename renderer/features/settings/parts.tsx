@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import styles from './SettingsView.module.css'
 
-/** One line of a list of settings, with what can be done about it at its end. */
+/** A row of a settings list, with an optional trailing action. */
 export function Line({ children, action }: { readonly children: ReactNode; readonly action?: ReactNode }) {
   return (
     <li className={styles.item}>

@@ -1,7 +1,7 @@
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { matchesContextName } from '#shared/kube/index.ts'
 
-/** Names of the contexts that a pattern protects, each once. An empty pattern protects none. */
+/** Returns the unique context names that match a pattern. An empty pattern matches nothing. */
 export function namesMatching(pattern: string, contexts: readonly ContextEntry[]): readonly string[] {
   if (pattern.trim() === '') return []
   const names = contexts.map(({ name }) => name).filter(name => matchesContextName(pattern, name))

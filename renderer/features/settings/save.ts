@@ -3,12 +3,12 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { changeSettings } from '#renderer/platform/live/index.ts'
 import type { Settings, StoredWhat } from '#shared/ipc/index.ts'
 
-/** Writes some of the settings; a failure is said on the status line. */
+/** Saves a partial settings update. Errors are shown in the status bar. */
 export function save(change: Partial<Settings>): void {
   changeSettings(change).catch(announceError)
 }
 
-/** Empties something that is kept, and says so. */
+/** Clears a category of stored data and announces the result. */
 export async function clear(what: StoredWhat, done: string): Promise<void> {
   try {
     await engine.call('settings.clear', { what })
@@ -18,7 +18,7 @@ export async function clear(what: StoredWhat, done: string): Promise<void> {
   }
 }
 
-/** A record without some of its keys. */
+/** Returns a copy of a record without the given keys. */
 export function without<T>(
   record: Readonly<Record<string, T>>,
   ...keys: readonly string[]

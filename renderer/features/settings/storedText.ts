@@ -2,13 +2,12 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { StoredItem } from '#shared/ipc/index.ts'
 import { bytesText } from '#shared/text/index.ts'
 
-/** How many things stand in the files. */
+/** Numbers of stored items. */
 export interface Counts {
   readonly pasted: number
   readonly drafts: number
-  /** Of Secrets: in no file. */
+  /** Secret drafts, which are never written to disk. */
   readonly draftsInMemory: number
-  /** Of the journal. */
   readonly entries: number
 }
 
@@ -37,7 +36,7 @@ function countText({ what, files }: StoredItem, counts: Counts): string {
   }
 }
 
-/** Nothing where there are none: what lies there is none of ours. */
+/** Returns an empty string for zero, since any remaining files were not written by the app. */
 function counted(count: number, one: string, many: string): string {
   return count === 0 ? '' : `${count} ${count === 1 ? one : many}`
 }

@@ -1,10 +1,10 @@
 import { errorMessage } from '#shared/errors/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
-/** What a setting is: a preference goes along, an agreement and what belongs to this machine or this run do not. */
+/** Only preferences are exported. Consents and machine- or session-specific state are not. */
 type Nature = 'preference' | 'agreement' | 'local'
 
-/** Every setting is named, so that one that is added later is thought of. */
+/** Exhaustive, so that every new setting must be classified. */
 export const natures: Readonly<Record<keyof Settings, Nature>> = {
   theme: 'preference',
   density: 'preference',
@@ -35,13 +35,13 @@ export const natures: Readonly<Record<keyof Settings, Nature>> = {
   shortcuts: 'preference',
 }
 
-/** The settings that are worth taking to another machine, as JSON. An agreement is given where one sits. */
+/** Returns the preferences as JSON. Consent must be given again on each machine. */
 export function exportedText(settings: Settings): string {
   const taken = Object.entries(settings).filter(([key]) => !stays(key))
   return `${JSON.stringify(Object.fromEntries(taken), null, 2)}\n`
 }
 
-/** The settings of a text, still to be checked by main; or what is wrong with the text. */
+/** Returns the parsed settings or an error message. The main process validates the values. */
 export function parseImport(text: string): Partial<Settings> | string {
   let value: unknown
   try {

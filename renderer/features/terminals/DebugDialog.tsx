@@ -25,7 +25,7 @@ export interface DebugDialogProps {
   readonly onClose: () => void
 }
 
-/** A debug container in a pod or a debug pod on a node: chosen, planned, looked at, and only then written. */
+/** Configures, previews and creates a debug container in a Pod or a debug Pod on a node. */
 export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const entry = useContextEntry(context)
   const refusal = streamRefusal(entry)

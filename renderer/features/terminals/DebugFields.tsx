@@ -7,11 +7,11 @@ import styles from './Terminal.module.css'
 export interface DebugWish {
   readonly image: string
   readonly profile: DebugTarget['profile']
-  /** Container whose processes are seen; empty: none. */
+  /** The container whose process namespace to share. Empty for none. */
   readonly target: string
-  /** Of the pod on a node. */
+  /** The namespace of a node debug Pod. */
   readonly namespace: string
-  /** Words with spaces between; empty: what the image runs. */
+  /** Space-separated arguments. Empty runs the image's default command. */
   readonly command: string
 }
 
@@ -32,7 +32,6 @@ const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
   sysadmin: 'Privileged, with full access to the node.',
 }
 
-/** What a debug container is made of. */
 export function DebugFields({ wish, containers, onChange, onSubmit }: DebugFieldsProps) {
   return (
     <div className={styles.fields}>
@@ -91,5 +90,5 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
   )
 }
 
-/** No container has such a name. */
+/** A sentinel that is not a valid container name. */
 const none = '/none'

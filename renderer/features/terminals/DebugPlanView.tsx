@@ -5,7 +5,7 @@ import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
 import type { DebugPlan } from '#shared/ipc/index.ts'
 import styles from './Terminal.module.css'
 
-/** What would be written, what the server would make of it, and what it warns of. */
+/** Shows the planned request, its dry run result and any warnings. */
 export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
   const rows = useMemo(() => diffLines(compare(plan.object, plan.result)), [plan])
   return (

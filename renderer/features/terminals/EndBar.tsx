@@ -13,7 +13,7 @@ export interface EndBarProps {
   readonly onClose: () => void
 }
 
-/** How a terminal ended, below its screen, and what can be done. */
+/** Shows why a terminal ended, with follow-up actions. */
 export function EndBar({ terminal, onReopen, onClose }: EndBarProps) {
   const words = endWords(terminal)
   if (words === null) return null

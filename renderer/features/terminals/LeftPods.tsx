@@ -10,7 +10,7 @@ export interface LeftPodsProps {
   readonly node: string
 }
 
-/** The pods that earlier terminals of a node left there, each with what deletes it. */
+/** Lists debug Pods left on a node by earlier terminals, each with a Delete button. */
 export function LeftPods({ context, node }: LeftPodsProps) {
   const left = useLeftPods().filter(one => one.context === context && one.node === node)
   return left.map(one => <Left key={one.id} left={one} />)

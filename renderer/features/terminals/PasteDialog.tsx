@@ -13,10 +13,9 @@ export interface PasteDialogProps {
   readonly onClose: () => void
 }
 
-/** As much of a paste as is shown, in characters. */
 const mostShown = 4000
 
-/** Shows what would be pasted before it goes to a process: several lines run by themselves. */
+/** Previews a paste before sending it, because a shell may run each pasted line immediately. */
 export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialogProps) {
   const { text, lines, hasBreak, hidden } = question
   const entry = useContextEntry(terminal.context)

@@ -8,10 +8,10 @@ export interface SearchBarProps {
   readonly onClose: () => void
 }
 
-/** Finds in what a terminal put out. Enter goes on, Shift Enter back. */
+/** Searches terminal output. Enter finds the next match and Shift+Enter the previous one. */
 export function SearchBar({ found, find, onClose }: SearchBarProps) {
   const [text, setText] = useState('')
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text alone begins a new search
+  // biome-ignore lint/correctness/useExhaustiveDependencies: restart the search only when the text changes
   useEffect(() => find(text, false, true), [text])
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !event.shiftKey) return

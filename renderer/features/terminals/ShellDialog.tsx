@@ -23,16 +23,16 @@ import styles from './Terminal.module.css'
 export interface ShellDialogProps {
   readonly kind: 'shell' | 'attach'
   readonly context: ContextId
-  /** A pod, or a workload of which a pod is chosen. */
+  /** A Pod, or a workload from which to select a Pod. */
   readonly objectRef: ObjectRef
-  /** Empty: the default one, or a choice. */
+  /** If empty, uses the only container or lets the user choose. */
   readonly container: string
   readonly onClose: () => void
 }
 
 const verbs = { shell: 'Open a shell', attach: 'Attach to process' } as const
 
-/** Opens a terminal at once where nothing is to be chosen; else asks for the pod and the container. */
+/** Prompts for a Pod and container, or opens the terminal immediately if there is only one option. */
 export function ShellDialog(props: ShellDialogProps) {
   const { kind, context, objectRef, onClose } = props
   const entry = useContextEntry(context)
@@ -56,7 +56,7 @@ interface InPodProps extends ShellDialogProps {
   readonly title: string
   readonly pod: string
   readonly pods: readonly { readonly name: string; readonly isReady: boolean }[]
-  /** The user looks at a choice already: nothing opens by itself. */
+  /** The user has selected a Pod, so the terminal must not open automatically. */
   readonly isChosen: boolean
   readonly onPod: (name: string) => void
 }
@@ -98,7 +98,7 @@ function InPod({
   }
   const isClear =
     !isChosen && pods.length === 1 && one !== undefined && (container !== '' || containers?.length === 1)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it opens once, as soon as there is nothing to choose
+  // biome-ignore lint/correctness/useExhaustiveDependencies: open once, as soon as the target is unambiguous
   useEffect(() => {
     if (isClear) open(one)
   }, [isClear])
@@ -151,7 +151,7 @@ function InPod({
   )
 }
 
-/** Init containers are over in most pods; those that run can be looked into. */
+/** Init containers have usually exited, so they are offered only while running. */
 function isUsable({ kind, isRunning }: PodContainer, how: 'shell' | 'attach'): boolean {
   return isRunning || (kind === 'container' && how === 'shell')
 }

@@ -13,15 +13,15 @@ import { type ScreenHandle, useTerminalScreen } from './useTerminalScreen.ts'
 
 export interface TerminalPanelProps {
   readonly terminal: Terminal
-  /** In sight. Out of sight the output comes once a second. */
+  /** Whether the panel is visible. Hidden panels receive output once per second. */
   readonly isActive: boolean
   readonly onClose: () => void
 }
 
-/** Pastes above this many bytes say how far they are. */
+/** Pastes larger than this show their progress. */
 const shownProgress = 64 * 1024
 
-/** A terminal: its screen, what it belongs to, and what became of it. */
+/** A terminal's screen, title bar and exit status. */
 export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProps) {
   const place = useRef<HTMLDivElement>(null)
   const handle = useTerminalScreen(place, terminal, isActive)
@@ -76,7 +76,7 @@ export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProp
   )
 }
 
-/** What a person who watched it end wants next stands below: Enter connects again. */
+/** Focuses Reconnect when a focused terminal ends, so that Enter reconnects. */
 function useFocusAtEnd(panel: React.RefObject<HTMLElement | null>, isOver: boolean): void {
   const wasOver = useRef(isOver)
   useEffect(() => {

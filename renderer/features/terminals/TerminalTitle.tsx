@@ -16,7 +16,7 @@ export interface TerminalTitleProps {
 
 const kinds = { shell: 'Shell', attach: 'Attached', debug: 'Debug container', node: 'Debug shell' } as const
 
-/** Where the terminal leads: the context with its colour, the container, the command. */
+/** Shows a terminal's context, container and command. */
 export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onClose }: TerminalTitleProps) {
   const entry = useContextEntry(terminal.context)
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal

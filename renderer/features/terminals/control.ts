@@ -8,7 +8,7 @@ export class TerminalControl {
   #isHeld: boolean
   #isSizeStale = false
 
-  /** @param isHeld false for a terminal opened elsewhere, because queries in its old output were already answered */
+  /** @param isOwner False for a terminal opened elsewhere, whose earlier queries were already answered. */
   constructor(terminal: string, isHeld: boolean, sendSize: () => void) {
     this.#isHeld = isHeld
     this.#sendSize = sendSize

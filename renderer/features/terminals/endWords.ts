@@ -1,13 +1,13 @@
 import type { Meaning, Terminal } from '#shared/ipc/index.ts'
 
-/** What is said of a terminal whose process is over. */
+/** Describes why a terminal ended. */
 export interface EndWords {
   readonly meaning: Meaning
   readonly title: string
   readonly detail: string
 }
 
-/** Null while it goes on. */
+/** Returns null while the terminal is running. */
 export function endWords(terminal: Terminal): EndWords | null {
   const detail = terminal.reason?.message ?? ''
   switch (terminal.phase) {
@@ -29,7 +29,7 @@ export function endWords(terminal: Terminal): EndWords | null {
   }
 }
 
-/** Whether *Connect again* can help: not in a context that is protected now. */
+/** Reconnecting is not possible if the context has become read-only. */
 export function canConnectAgain(terminal: Terminal): boolean {
   return terminal.canReopen && !isProtected(terminal)
 }
@@ -38,7 +38,7 @@ function isProtected({ reason }: Terminal): boolean {
   return reason?.reason === 'ProtectedContext'
 }
 
-/** Exit codes in the words of shells: 128 and more are signals. */
+/** By shell convention, codes above 128 indicate a signal. */
 function exitWords(code: number | undefined): EndWords {
   if (code === undefined) return { meaning: 'unknown', title: 'Exited with an unknown code.', detail: '' }
   if (code === 0) return { meaning: 'good', title: 'Exited with code 0.', detail: '' }

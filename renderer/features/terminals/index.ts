@@ -1,7 +1,7 @@
 /**
- * Terminals: the screen of a process that main holds, and the dialogs that lead to one — a container
- * to choose, a debug container to plan. What a process puts out is never trusted: it is drawn, and
- * answers, opens and copies nothing by itself. Large: loaded when the first terminal is opened.
+ * Terminal UI for sessions that run in the main process, and the shell and debug dialogs. Process output is
+ * untrusted: it cannot inject input, open links or use the clipboard. This module is large, so it is loaded
+ * when the first terminal opens.
  */
 export { DebugDialog, type DebugDialogProps } from './DebugDialog.tsx'
 export { ShellDialog, type ShellDialogProps } from './ShellDialog.tsx'

@@ -1,11 +1,10 @@
 import type { IFunctionIdentifier, Terminal } from '@xterm/xterm'
 
 /**
- * Output is what a process wrote, or what somebody made it write, and a terminal answers some of it
- * as if the user had typed. All that could carry a text back, ask for the clipboard or change what
- * is around the screen is swallowed. Answered are the two that shells and line editors wait for, with
- * values that nobody chooses: where the cursor is, and what kind of terminal this is (VT100).
- * See ECMA-48, and xterm's ctlseqs for the private ones.
+ * Output is untrusted, and terminals reply to some escape sequences as if the user had typed the reply. This
+ * blocks every sequence that could echo text, access the clipboard or change the window. It replies only to
+ * the two queries that shells and line editors wait for: cursor position and terminal type (VT100). See
+ * ECMA-48, and xterm's ctlseqs for the private sequences.
  */
 export function makeInert(terminal: Terminal, answer: (text: string) => void): void {
   for (const code of swallowedOsc) terminal.parser.registerOscHandler(code, () => true)
@@ -24,22 +23,22 @@ export function makeInert(terminal: Terminal, answer: (text: string) => void): v
   terminal.parser.registerCsiHandler({ prefix: '?', final: 'n' }, position('?'))
 }
 
-/** Titles and icon names, colours and questions for them, and the clipboard. Hyperlinks (8) stay. */
+/** Titles, icon names, color changes and queries, and the clipboard. Hyperlinks (OSC 8) are allowed. */
 const swallowedOsc = [0, 1, 2, 4, 5, 10, 11, 12, 13, 14, 17, 19, 52, 104, 105, 110, 111, 112] as const
 
 const swallowedCsi: readonly IFunctionIdentifier[] = [
-  // Device attributes of the second and third kind, and the version.
+  // Secondary and tertiary device attributes, and the version.
   { prefix: '>', final: 'c' },
   { prefix: '=', final: 'c' },
   { prefix: '>', final: 'q' },
-  // The window: its size, place, title and the stack of titles.
+  // Window size, position, title and title stack.
   { final: 't' },
-  // Questions for modes.
+  // Mode queries.
   { intermediates: '$', final: 'p' },
   { prefix: '?', intermediates: '$', final: 'p' },
 ]
 
-/** Questions for settings (DECRQSS) and for capabilities (XTGETTCAP). */
+/** Setting queries (DECRQSS) and capability queries (XTGETTCAP). */
 const swallowedDcs: readonly IFunctionIdentifier[] = [
   { intermediates: '$', final: 'q' },
   { intermediates: '+', final: 'q' },

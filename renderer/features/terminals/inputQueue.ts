@@ -1,4 +1,4 @@
-/** Bytes of one message. Small enough that what is typed meanwhile is not held up for long. */
+/** Small enough that one message does not noticeably delay keystrokes. */
 const pieceBytes = 16 * 1024
 
 export interface InputProgress {
@@ -7,14 +7,14 @@ export interface InputProgress {
 }
 
 export interface InputQueueOptions {
-  /** Resolves when the connection took the bytes. */
+  /** Resolves when the connection has accepted the bytes. */
   readonly send: (bytes: Uint8Array<ArrayBuffer>) => Promise<unknown>
   readonly onFailed: (error: unknown) => void
-  /** Of what is waiting since the queue was empty last. */
+  /** Counts bytes since the queue was last empty. */
   readonly onProgress: (progress: InputProgress) => void
 }
 
-/** Input of a terminal on its way: in order, one piece at a time, and no faster than the process takes it. */
+/** Sends terminal input in order, one chunk at a time, with backpressure. */
 export class InputQueue {
   readonly #options: InputQueueOptions
   readonly #encoder = new TextEncoder()
@@ -35,7 +35,7 @@ export class InputQueue {
     if (!this.#isSending) void this.#run()
   }
 
-  /** What did not leave yet never will. */
+  /** Discards unsent input. */
   clear(): void {
     this.#waiting = []
     this.#total = this.#sent
@@ -60,7 +60,7 @@ export class InputQueue {
     if (this.#waiting.length > 0) void this.#run()
   }
 
-  /** Small inputs together, large ones in pieces. */
+  /** Combines small inputs and splits large ones. */
   #next(): Uint8Array<ArrayBuffer> | null {
     const first = this.#waiting.shift()
     if (first === undefined) return null

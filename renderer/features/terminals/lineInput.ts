@@ -1,14 +1,13 @@
-/** What a key does to the line that is written. */
 export interface LineStep {
-  /** What the screen shows of it. */
+  /** Text to write to the screen. */
   readonly echo: string
-  /** What goes to the process. */
+  /** Text to send to the process. */
   readonly input: string
-  /** Ctrl+D on an empty line: there is nothing more to read. */
+  /** True after Ctrl+D on an empty line. */
   readonly isEnd: boolean
 }
 
-/** A process without a terminal reads lines: they are written here, and sent by Enter. */
+/** A minimal line editor for processes without a TTY. Buffers input until Enter. */
 export class LineInput {
   #line = ''
 
@@ -33,7 +32,7 @@ export class LineInput {
         input += this.#line
         this.#line = ''
       } else if (key === '\u001b') {
-        // The keys that move have no meaning on such a line.
+        // Ignore escape sequences, such as arrow keys.
         return { echo, input, isEnd: false }
       } else if (key >= ' ' || key === '\t') {
         this.#line += key

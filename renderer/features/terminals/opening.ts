@@ -8,21 +8,21 @@ interface TerminalSize {
   readonly rows: number
 }
 
-/** As the last screen was; before there was any, as terminals have always been. */
+/** New terminals start at the size of the most recent one. */
 let size: TerminalSize = { columns: 80, rows: 24 }
 
 export function rememberSize(last: TerminalSize): void {
   size = last
 }
 
-/** Terminals that were opened by this page: it has seen all of their output when it was new. */
+/** IDs of the terminals that this page opened, whose output it has received live from the start. */
 const opened = new Set<string>()
 
 export function openedHere(id: string): boolean {
   return opened.has(id)
 }
 
-/** Opens a terminal and shows it in the dock. Rejects when main refuses. */
+/** Opens a terminal and shows it in the dock. */
 export async function openTerminal(
   context: ContextId,
   target: TerminalTarget,
@@ -31,7 +31,7 @@ export async function openTerminal(
   show(await engine.call('terminals.open', { context, target, isTty, ...size }))
 }
 
-/** Writes what was planned and shows the terminal in it. Rejects when it is refused. */
+/** Applies a debug plan and shows its terminal in the dock. */
 export async function openPlanned(plan: DebugPlan): Promise<void> {
   show(await engine.call('terminals.openDebug', { plan: plan.id, ...size }))
 }

@@ -2,16 +2,16 @@ import type { TerminalOutput } from '#shared/ipc/index.ts'
 import { bytesText } from '#shared/text/index.ts'
 import { OutputText } from './outputText.ts'
 
-/** Characters that may wait to be drawn before the stream is slowed down. */
+/** The stream is throttled while more characters than this are waiting to be rendered. */
 const mostWaiting = 256 * 1024
 
 export interface FlowOptions {
   readonly write: (text: string, done: () => void) => void
-  /** A slow stream sends once a second, and main keeps what it can of the rest. */
+  /** A throttled stream sends once per second. The main process buffers the rest, up to a limit. */
   readonly setSlow: (isSlow: boolean) => void
 }
 
-/** Brings the output of a terminal to its screen, no faster than the screen draws it. */
+/** Writes terminal output to the screen, with backpressure. */
 export class OutputFlow {
   readonly #options: FlowOptions
   readonly #text = new OutputText()
@@ -24,10 +24,10 @@ export class OutputFlow {
     this.#options = options
   }
 
-  /** True when there was something new. */
+  /** Returns true if there was new output. */
   take({ from, bytes }: TerminalOutput): boolean {
     const gap = from - this.#offset
-    // A stream that was opened anew begins at the begin.
+    // A reopened stream replays from the start, so skip the bytes that were already written.
     const fresh = gap < 0 ? bytes.subarray(-gap) : bytes
     if (gap > 0) {
       this.#text.restart()
@@ -59,7 +59,7 @@ export class OutputFlow {
   }
 }
 
-/** Cuts off a command that was begun before the gap. */
+/** Starts with CAN to cancel any escape sequence that the gap interrupted. */
 function gapText(bytes: number): string {
   return `\u0018\u001b[0m\r\n… ${bytesText(bytes)} of output omitted …\r\n`
 }

@@ -3,7 +3,7 @@ import { OutputText } from './outputText.ts'
 
 const bytesOf = (text: string) => new TextEncoder().encode(text)
 
-/** In pieces of a size, wherever they cut. */
+/** Chunk boundaries may fall inside a character. */
 function read(text: string, size: number): string {
   const output = new OutputText()
   const bytes = bytesOf(text)

@@ -1,25 +1,24 @@
 /**
- * Characters that take no room in a terminal and change how others are read: marks, overrides and
- * isolates of the bidirectional algorithm, spaces without width, tags, line separators. A terminal
- * draws cells in the order in which they came, so nothing is lost of what can be seen.
+ * Invisible characters that can disguise text: bidi marks, overrides and isolates, zero-width spaces, tags
+ * and line separators. Terminals draw cells in output order, so removing these loses nothing.
  */
 const invisible =
-  // biome-ignore lint/suspicious/noMisleadingCharacterClass: each character is meant by itself
+  // biome-ignore lint/suspicious/noMisleadingCharacterClass: each code point is matched individually
   /[\u{61c}\u{180e}\u{200b}\u{200e}\u{200f}\u{2028}-\u{202e}\u{2060}-\u{206f}\u{feff}\u{fff9}-\u{fffb}\u{e0000}-\u{e007f}\u{e0100}-\u{e01ef}]/gu
 
-/** Characters that join the cell before them. */
+/** Characters that combine with the preceding cell. */
 const joining = /[\p{Mn}\p{Me}\p{Cf}\u1160-\u11ff\ud7b0-\ud7ff]+/gu
 
-/** Most of them on one cell. Scripts need four or five; thousands make a cell that cannot be drawn. */
+/** Per cell. Real scripts need four or five, while thousands make a cell impossible to render. */
 const mostJoining = 8
 
-/** Anything beyond the letters that have no such characters among them. */
+/** Text entirely below U+02B0 needs no sanitizing. */
 const unusual = /[\u02b0-\uffff]/
 
-/** What a process puts out, as the text that a terminal draws. Characters may be cut between two pieces. */
+/** Decodes and sanitizes process output. Handles characters that are split across chunks. */
 export class OutputText {
   #decoder = new TextDecoder()
-  /** Joining characters at the end of the piece before. */
+  /** The number of combining characters at the end of the previous chunk. */
   #joined = 0
 
   read(bytes: Uint8Array): string {
@@ -31,7 +30,7 @@ export class OutputText {
     return this.#bounded(text.replace(invisible, ''))
   }
 
-  /** Begins anew after a gap: half a character before it belongs to nothing. */
+  /** Discards any partial character. Call after a gap in the output. */
   restart(): void {
     this.#decoder = new TextDecoder()
     this.#joined = 0

@@ -1,16 +1,16 @@
 import { hasHidden, hiddenCharacters } from '#shared/kube/index.ts'
 
-/** What is asked about before a paste goes to a process. */
+/** Describes a paste that requires confirmation. */
 export interface PasteQuestion {
   readonly text: string
   readonly lines: number
-  /** Something runs by itself: even one line does with a break at its end. */
+  /** True even for a single line with a trailing newline, because a shell would run it. */
   readonly hasBreak: boolean
-  /** Characters that show as nothing or that a terminal takes for commands. They are left out. */
+  /** The number of invisible and control characters. They are removed on paste. */
   readonly hidden: number
 }
 
-/** Null for one line of plain text, which is as if it was typed. */
+/** Returns null for a single line of plain text, which needs no confirmation. */
 export function pasteQuestion(text: string): PasteQuestion | null {
   const hasBreak = linesOf(text).length > 1
   if (!hasBreak && !hasHidden(text)) return null
@@ -19,8 +19,8 @@ export function pasteQuestion(text: string): PasteQuestion | null {
 }
 
 /**
- * What goes to the process: line breaks as the key Enter makes them, and nothing that could end a
- * bracketed paste from within or be taken for a key.
+ * Converts line breaks to carriage returns, and strips characters that could end a bracketed paste early or
+ * act as key presses.
  */
 export function pastedText(text: string, { isBracketed, isOneLine }: PasteWay): string {
   const plain = text.replace(hiddenCharacters, '')
@@ -34,12 +34,12 @@ export function pastedText(text: string, { isBracketed, isOneLine }: PasteWay): 
 }
 
 export interface PasteWay {
-  /** The process asked to be told what is pasted. */
+  /** Whether the process has enabled bracketed paste mode. */
   readonly isBracketed: boolean
   readonly isOneLine: boolean
 }
 
-/** A line break at the end makes another line: it runs what stands before it. */
+/** A trailing newline counts as an extra line, because it runs the preceding command. */
 function linesOf(text: string): readonly string[] {
   return text.split(/\r\n|\r|\n/)
 }

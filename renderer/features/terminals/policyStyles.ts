@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm'
 import { pageNonce } from '#renderer/components/ui/index.ts'
 
-/** Opens a terminal in an element; the styles that the library writes keep to the page's content security policy. */
+/** Opens a terminal, patching xterm.js so that its styles comply with the Content Security Policy. */
 export function openWithinPolicy(terminal: Terminal, place: HTMLElement): void {
   const create = document.createElement
   document.createElement = ((...call: Parameters<typeof create>) => {
@@ -14,14 +14,14 @@ export function openWithinPolicy(terminal: Terminal, place: HTMLElement): void {
   } finally {
     Reflect.deleteProperty(document, 'createElement')
   }
-  // Colours beyond the palette go to style attributes, which the policy refuses, but not to the object model.
+  // xterm.js sets non-palette colors through style attributes. The CSP blocks those, but allows CSSOM.
   const rows = (terminal as unknown as Internals)._core._renderService._renderer.value._rowFactory
   rows._addStyle = (element, style) => {
     element.style.cssText += style
   }
 }
 
-/** Of version 6.0. Where another has it elsewhere, opening throws, and the tests of the policy say so. */
+/** Private API of xterm.js 6.0. If it changes, opening throws and the CSP tests fail. */
 interface Internals {
   readonly _core: {
     readonly _renderService: {

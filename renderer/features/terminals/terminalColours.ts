@@ -1,6 +1,6 @@
 import type { ITheme } from '@xterm/xterm'
 
-/** Names of the library and tokens of the page. */
+/** Maps xterm.js theme keys to CSS tokens. */
 const tokens = {
   background: 'surface',
   foreground: 'text-1',
@@ -30,7 +30,7 @@ const tokens = {
   brightWhite: 'ansi-15',
 } as const satisfies Partial<Record<keyof ITheme, string>>
 
-/** The page's colours as they are now, by an element of the page. */
+/** Resolves the current theme's colors within a container. */
 export function terminalColours(place: HTMLElement): ITheme {
   const probe = document.createElement('span')
   place.append(probe)
@@ -41,7 +41,7 @@ export function terminalColours(place: HTMLElement): ITheme {
   return theme
 }
 
-/** Colours of marks on what was found. */
+/** Returns the highlight colors for search matches. */
 export function searchColours(place: HTMLElement): {
   readonly found: string
   readonly current: string
@@ -53,7 +53,7 @@ export function searchColours(place: HTMLElement): {
   return colours
 }
 
-/** A token holds both themes: only what an element gets of it is a colour. */
+/** A token contains both light and dark values, so it must be resolved through an element's style. */
 function colourOf(probe: HTMLElement, value: string): string {
   probe.style.color = value
   return getComputedStyle(probe).color

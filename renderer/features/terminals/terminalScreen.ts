@@ -12,38 +12,36 @@ import { openWithinPolicy } from './policyStyles.ts'
 import { searchColours, terminalColours } from './terminalColours.ts'
 
 export interface ScreenListener {
-  /** What was typed, or what a program that watches the pointer is told. */
+  /** Keyboard input, or mouse reports if the program has enabled them. */
   input(input: string | Uint8Array): void
-  /** What the terminal answers to a question in the output. */
+  /** The terminal's reply to a query in the output. */
   answer(text: string): void
-  /** Something was pasted or dropped; it did not go anywhere yet. */
+  /** Text was pasted or dropped, and has not been sent to the process. */
   paste(text: string): void
   copy(text: string): void
   resized(columns: number, rows: number): void
-  /** Somebody wants to follow a link. */
   link(address: string): void
   find(): void
-  /** Whether the process is over: then Enter asks to connect again, and Tab goes on to what stands below. */
+  /** After the process ends, Enter reconnects and Tab moves focus out of the terminal. */
   isOver(): boolean
   again(): void
-  /** Place of the match in front, from 0, of how many; -1 for none in front. */
+  /** `index` is the zero-based index of the active match, or -1 if there is none. */
   found(place: number, count: number): void
 }
 
 export interface ScreenOptions {
   readonly isTty: boolean
-  /** Pixels. */
+  /** In pixels. */
   readonly fontSize: number
   readonly label: string
 }
 
-/** Pointer, focus and paste as if nobody asked for them; the cursor in sight; letters plain. */
+/** Disables mouse tracking, focus reports and bracketed paste, shows the cursor, and resets styles. */
 const plainModes = '\u001b[!p\u001b[?1000;1002;1003;1004;1006;2004l\u001b[?25h\u001b[0m'
 
-/** Lines that can be scrolled back to. */
 const scrollback = 10_000
 
-/** The screen of a terminal in an element of the page. It is told what to show and tells what is typed. */
+/** Wraps an xterm.js terminal and reports user input to a listener. */
 export class TerminalScreen {
   readonly #place: HTMLElement
   readonly #listener: ScreenListener
@@ -67,7 +65,7 @@ export class TerminalScreen {
         activate: (event, address) => this.#follow(event, address),
         allowNonHttpProtocols: false,
       },
-      // Whatever colours a program chooses, what it writes can be read.
+      // Keeps text readable regardless of the program's colors.
       minimumContrastRatio: 4.5,
       scrollback,
       theme: terminalColours(place),
@@ -87,7 +85,6 @@ export class TerminalScreen {
     return { columns: this.#terminal.cols, rows: this.#terminal.rows }
   }
 
-  /** Whether the program asked to be told what is pasted. */
   get isBracketed(): boolean {
     return this.#terminal.modes.bracketedPasteMode
   }
@@ -102,14 +99,14 @@ export class TerminalScreen {
     this.#terminal.dispose()
   }
 
-  /** @param done called once it is drawn, or about to be. */
+  /** @param done Called once the text has been parsed. */
   write(text: string, done?: () => void): void {
     this.#terminal.write(text, done)
   }
 
-  /** Ends what a program began and did not end: its own screen, watching the pointer, a hidden cursor. */
+  /** Resets modes that a program left enabled: the alternate screen, mouse tracking and a hidden cursor. */
   settle(): void {
-    // After all that was put out before.
+    // The callback runs after all pending output.
     this.#terminal.write('\u0018', () => {
       const isOwnScreen = this.#terminal.buffer.active.type === 'alternate'
       this.#terminal.write(`${isOwnScreen ? '\u001b[?1049l' : ''}${plainModes}`)
@@ -125,7 +122,7 @@ export class TerminalScreen {
     this.fit()
   }
 
-  /** Takes as many columns and rows as there is room for. Out of sight there is none. */
+  /** Resizes the terminal to fill its container. Does nothing while hidden. */
   fit(): void {
     if (this.#place.clientHeight === 0) return
     this.#fit.fit()
@@ -171,7 +168,7 @@ export class TerminalScreen {
     terminal.attachCustomKeyEventHandler(event => this.#isForProgram(event))
     terminal.textarea?.setAttribute('aria-label', label)
     terminal.textarea?.setAttribute('data-dock-focus', '')
-    // Before the library sees it: it would send a paste at once.
+    // Capture the event before xterm.js, which would send the paste immediately.
     this.#place.addEventListener('paste', this.#onPaste, { capture: true })
   }
 
@@ -182,7 +179,7 @@ export class TerminalScreen {
     if (text !== '') this.#listener.paste(text)
   }
 
-  /** False for keys that go to the frame, to the browser, or were dealt with here. */
+  /** Returns false for keys that the app, the browser or this method handles. */
   #isForProgram(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true
     const isCommand = hasMod(event)
@@ -205,7 +202,7 @@ export class TerminalScreen {
       if (this.selection !== '') this.#listener.copy(this.selection)
       return false
     }
-    // The browser pastes by itself.
+    // Let the browser fire its paste event.
     if (event.ctrlKey && event.shiftKey && key === 'v') return false
     return !isHeardInTerminals(event)
   }
@@ -214,7 +211,7 @@ export class TerminalScreen {
     if ((event.ctrlKey || event.metaKey) && /^https?:\/\//i.test(address)) this.#listener.link(address)
   }
 
-  /** Cells are measured when the screen opens: a face that is there only later has another width. */
+  /** xterm.js measures cells on open, so they must be remeasured if the font loads later. */
   async #measureAgain(): Promise<void> {
     const { fontFamily = 'monospace', fontSize = 12 } = this.#terminal.options
     await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => [])

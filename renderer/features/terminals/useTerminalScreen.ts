@@ -30,7 +30,7 @@ export interface ScreenHandle {
   readonly focus: () => void
   readonly find: (text: string, isBackward: boolean, isIncremental: boolean) => void
   readonly paste: (text: string, way: Omit<PasteWay, 'isBracketed'>) => void
-  /** What was pasted and did not leave yet stays here. */
+  /** Discards pasted input that has not been sent yet. */
   readonly stopPaste: () => void
 }
 
@@ -44,7 +44,7 @@ const nothingYet: ScreenState = {
   found: { place: -1, count: 0 },
 }
 
-/** The screen of a terminal of main in an element, for as long as it is mounted. */
+/** Attaches a terminal screen to a container while the component is mounted. */
 export function useTerminalScreen(
   place: RefObject<HTMLElement | null>,
   terminal: Terminal,
@@ -61,7 +61,7 @@ export function useTerminalScreen(
       setState(last => (isSame(last, part) ? last : { ...last, ...part })),
     [],
   )
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the size of letters changes on the screen that is there
+  // biome-ignore lint/correctness/useExhaustiveDependencies: font size changes must not recreate the screen
   useEffect(() => {
     if (place.current === null) return
     const screen = makeScreen(place.current, { fontSize, terminal: () => latest.current, change })
@@ -108,7 +108,7 @@ interface MakeOptions {
   readonly change: (part: Partial<ScreenState>) => void
 }
 
-/** Ties a screen to its terminal: output to it, input and size from it. */
+/** Creates a screen and connects its output, input and size to the terminal session. */
 function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOptions): MadeScreen {
   const { id, isTty } = terminal()
   const queue = new InputQueue({
@@ -126,7 +126,7 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
   }
   const control = new TerminalControl(id, openedHere(id), sendSize)
   let isActive = true
-  // While it connects, main keeps what is typed.
+  // The main process buffers input while connecting.
   const isOpen = () => terminal().phase === 'open' || terminal().phase === 'connecting'
   const send = (input: string | Uint8Array) => {
     control.take()
@@ -201,7 +201,7 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
       isActive = active
       flow.setHidden(!active)
       if (active) screen.fit()
-      // The panel got the focus before there was a screen in it.
+      // The panel was focused before the screen existed.
       if (active && document.activeElement === place.closest('[data-dock-front]')) screen.focus()
     },
     over: () => queue.clear(),

@@ -11,7 +11,7 @@ export interface BrowserProps {
   readonly onDebug: () => void
 }
 
-/** The folders of a container, one at a time. */
+/** Browses a container's file system, one folder at a time. */
 export function Browser({ open, onDebug }: BrowserProps) {
   const { folder, files, error, up } = open
   const onKeyDown = (event: KeyboardEvent) => {
@@ -22,7 +22,7 @@ export function Browser({ open, onDebug }: BrowserProps) {
   return (
     <div className={styles.browser}>
       <Address key={folder} open={open} />
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: a key of the list within, or of what stands in its place */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: handles keys bubbling from the list or its placeholder */}
       <div className={styles.listing} onKeyDown={onKeyDown}>
         {files !== null ? (
           <FileList key={folder} open={open} files={files} />
@@ -65,7 +65,7 @@ function Reading() {
   return useLater(200) ? <EmptyState title="Loading folder…" /> : null
 }
 
-/** Takes the focus that the list had, so that Backspace goes on working. */
+/** Receives focus in place of the list, so that Backspace keeps working. */
 function Unlisted({ error, onDebug }: { readonly error: AppErrorBody; readonly onDebug: () => void }) {
   const region = useRef<HTMLDivElement>(null)
   useEffect(() => region.current?.focus(), [])

@@ -6,9 +6,9 @@ import type { Starting } from './useStart.ts'
 
 export interface CopyFormProps {
   readonly direction: 'fromContainer' | 'toContainer'
-  /** The folder of the container that is shown. */
+  /** The current folder in the container. */
   readonly folder: string
-  /** The entry of it that is chosen; empty for none. */
+  /** The path of the selected entry, or empty. */
   readonly source: string
   readonly local: string
   readonly starting: Starting
@@ -17,14 +17,14 @@ export interface CopyFormProps {
   readonly onDebug: () => void
 }
 
-/** From where to where; and what stands in the way. */
+/** Shows a transfer's source and destination, and any error from starting it. */
 export function CopyForm(props: CopyFormProps) {
   const { direction, folder, source, local, starting, onLocal, onStart, onDebug } = props
   const completions = usePathCompletions(local)
   const isFrom = direction === 'fromContainer'
   const path = (
     <PathField
-      // Whoever chose to copy from here goes on with the path; the other way the folder is chosen above.
+      // Remount when the direction changes, so that the field is focused for uploads.
       key={isFrom ? 'to' : 'from'}
       autoFocus={!isFrom}
       label={isFrom ? 'Local destination' : 'Local file or folder'}

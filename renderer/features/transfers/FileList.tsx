@@ -12,10 +12,10 @@ export interface FileListProps {
   readonly files: readonly ContainerFile[]
 }
 
-/** Rows that Page Up and Page Down pass. */
+/** The number of rows that Page Up and Page Down move. */
 const page = 8
 
-/** Entries of a folder, with one cursor. Enter and a double click open. */
+/** Lists a folder's entries. Enter or a double-click opens the active one. */
 export function FileList({ open, files }: FileListProps) {
   const { at, file, isCut, move } = open
   const id = useId()
@@ -94,7 +94,7 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
   const { name, type, size, mode, modified, target } = file
   const isOpenable = isFolder(file)
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the list takes the keys
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the parent listbox handles the keyboard
     <div
       id={id}
       role="option"
@@ -121,7 +121,7 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
   )
 }
 
-/** Names may hold line breaks and tabs, which would be laid out. */
+/** File names may contain newlines and tabs, which would break the layout. */
 function inOneLine(text: string): string {
   return text.replace(/[\n\r\t]/g, mark => ({ '\n': '⟨U+000A⟩', '\r': '⟨U+000D⟩' })[mark] ?? '⟨U+0009⟩')
 }

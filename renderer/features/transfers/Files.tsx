@@ -24,7 +24,7 @@ const directions = [
   { id: 'toContainer', title: 'Upload' },
 ] as const
 
-/** A container's folders above, and what is to be copied below. */
+/** A container file browser with a download and upload form. */
 export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
   const browsed = useFolder(place, firstFolder)
   const { folder, file } = browsed
@@ -51,7 +51,7 @@ export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
     start()
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own
+    // biome-ignore lint/a11y/noStaticElementInteractions: only handles the Copy button's shortcut
     <div className={styles.files} onKeyDown={onKeyDown}>
       <Browser open={browsed} onDebug={debug} />
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row */}

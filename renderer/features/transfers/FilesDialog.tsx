@@ -18,7 +18,7 @@ export interface FilesDialogProps {
   readonly context: ContextId
   /** A pod. */
   readonly objectRef: ObjectRef
-  /** Empty: the first that runs. */
+  /** If empty, defaults to the first running container. */
   readonly container: string
   readonly onClose: () => void
 }
@@ -60,7 +60,7 @@ function Reading({ problem, isRefused }: { readonly problem: string | null; read
   return isLate ? <EmptyState title="Loading Pod…" /> : null
 }
 
-/** Init containers are over in most pods; those that run can be looked into. */
+/** Init containers have usually exited, so they are offered only while running. */
 function hasFiles({ kind, isRunning }: PodContainer): boolean {
   return isRunning || kind === 'container'
 }

@@ -8,7 +8,7 @@ export interface TransferActionsProps {
   readonly transfer: Transfer
 }
 
-/** Cancel while it runs; afterwards once more, copy the path, forget. */
+/** Shows Cancel for a running transfer. Otherwise, offers to retry, copy the path or remove it. */
 export function TransferActions({ transfer }: TransferActionsProps) {
   const { id, phase, source, destination, reason } = transfer
   const [isBusy, setIsBusy] = useState(false)

@@ -12,7 +12,7 @@ export interface TransferRowsProps {
   readonly transfer: Transfer
 }
 
-/** A copy: its line, and below it why it failed and what was left out. */
+/** A transfer's row, followed by rows for its error and skipped entries. */
 export function TransferRows({ transfer }: TransferRowsProps) {
   const [isOpen, setIsOpen] = useState(false)
   const { direction, source, destination, refusedCount } = transfer
@@ -116,7 +116,7 @@ function Refused({ transfer }: TransferRowsProps) {
       <td colSpan={4}>
         <ul className={styles.refused} aria-label="Skipped entries">
           {refused.map(({ path, why }, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: an archive may hold an entry twice; the list only grows
+            // biome-ignore lint/suspicious/noArrayIndexKey: paths may repeat, and the list is append-only
             <li key={index}>
               <code>{visibleText(path === '' ? '(unnamed)' : path)}</code>
               <span>{visibleText(why)}</span>

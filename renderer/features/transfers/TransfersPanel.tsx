@@ -4,7 +4,7 @@ import { TransferRows } from './TransferRows.tsx'
 
 const columns = ['Transfer', 'Container', 'Progress']
 
-/** All copies of this run, the newest first. */
+/** Lists this session's file transfers, newest first. */
 export function TransfersPanel() {
   const transfers = useTransfers()
   if (transfers === null) return null

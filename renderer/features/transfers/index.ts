@@ -1,6 +1,6 @@
 /**
- * Files of containers: the dialog that browses a container's folders and starts copies, and the panel of all
- * copies. Both show what main holds; closing them ends nothing.
+ * The container file browser and the transfers panel. Transfers run in the main process, so closing either
+ * one does not cancel them.
  */
 export { FilesDialog, type FilesDialogProps } from './FilesDialog.tsx'
 export { TransfersPanel } from './TransfersPanel.tsx'

@@ -1,16 +1,15 @@
 import type { ContainerFile } from '#shared/ipc/index.ts'
 
-/** A name in a folder of a container. */
 export function within(folder: string, name: string): string {
   return folder.endsWith('/') ? `${folder}${name}` : `${folder}/${name}`
 }
 
-/** The folder that a path of a container is in; the root is in itself. */
+/** The root is its own parent. */
 export function parentOf(path: string): string {
   return path.replace(/\/*[^/]*\/*$/, '') || '/'
 }
 
-/** The last name of a path; empty for the root. */
+/** Returns an empty string for the root. */
 export function nameOf(path: string): string {
   return /([^/]*)\/*$/.exec(path)?.[1] ?? ''
 }
@@ -21,7 +20,7 @@ export function isFolder({ type, leadsToFolder }: ContainerFile): boolean {
 
 const collator = new Intl.Collator('en', { numeric: true })
 
-/** Folders first, by name with its numbers in their order. */
+/** Sorts folders first, then by name in natural order. */
 export function inOrder(files: readonly ContainerFile[]): readonly ContainerFile[] {
   const rank = (file: ContainerFile): number => (isFolder(file) ? 0 : 1)
   return [...files].sort((a, b) => rank(a) - rank(b) || collator.compare(a.name, b.name))

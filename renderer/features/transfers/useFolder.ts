@@ -5,21 +5,21 @@ import type { ContainerFile } from '#shared/ipc/index.ts'
 import { inOrder, isFolder, nameOf, parentOf, within } from './paths.ts'
 import type { FilesPlace } from './place.ts'
 
-/** A folder of a container, with a cursor on one of its entries. */
+/** The current folder in a container, and its active entry. */
 export interface OpenFolder {
   readonly folder: string
-  /** Null while they are read, or when they cannot be. */
+  /** Null while loading or after an error. */
   readonly files: readonly ContainerFile[] | null
   readonly isCut: boolean
   readonly error: AppErrorBody | null
-  /** Place of the cursor among the entries; -1 for none. */
+  /** -1 if there are no entries. */
   readonly at: number
-  /** The entry that the cursor is on. */
+  /** The active entry. */
   readonly file: ContainerFile | null
   readonly move: (at: number) => void
   readonly go: (folder: string) => void
   readonly up: () => void
-  /** Opens an entry that is a folder, or leads to one. */
+  /** Opens a folder or a symlink to a folder. */
   readonly open: (file: ContainerFile) => void
   readonly again: () => void
 }
@@ -39,7 +39,7 @@ export function useFolder(place: FilesPlace, first: string): OpenFolder {
     file: files?.[at] ?? null,
     move: to => setPlace({ folder, cursor: files?.[to]?.name ?? '' }),
     go: to => setPlace({ folder: to, cursor: '' }),
-    // The cursor goes to the folder that was left.
+    // Select the folder that the user came from.
     up: () => {
       if (folder !== '/') setPlace({ folder: parentOf(folder), cursor: nameOf(folder) })
     },

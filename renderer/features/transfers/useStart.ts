@@ -15,15 +15,15 @@ export interface CopyWish {
 }
 
 export interface Starting {
-  /** The copy was asked for, and whether it can be made is not known yet. */
+  /** True from the request until the transfer starts or fails. */
   readonly isChecking: boolean
-  /** Why it was not made; with reason `AlreadyExists` it may be asked for again. */
+  /** Why the transfer did not start. `AlreadyExists` can be retried with `overwrite`. */
   readonly failure: AppErrorBody | null
   readonly start: (wish: CopyWish) => Promise<void>
   readonly clear: () => void
 }
 
-/** Starts copies. Once one is under way it goes on in the dock; what keeps it from starting is said here. */
+/** Starts a transfer and shows it in the dock once it is running. Startup errors are returned instead. */
 export function useStart(place: FilesPlace, onUnderWay: () => void): Starting {
   const [id, setId] = useState('')
   const [isAsking, setIsAsking] = useState(false)
@@ -43,7 +43,7 @@ export function useStart(place: FilesPlace, onUnderWay: () => void): Starting {
       return
     }
     setFailure(transfer.reason ?? null)
-    // It was answered here, and nothing came of it that would have to be kept.
+    // Nothing was copied and the dialog shows the error, so remove the transfer from the list.
     engine.call('transfers.forget', { id: transfer.id }).catch(() => undefined)
   }, [transfer, onUnderWay])
   const start = async (wish: CopyWish) => {

@@ -4,7 +4,6 @@ import { bytesText, counted } from '#shared/text/index.ts'
 
 const number = new Intl.NumberFormat('en', { maximumFractionDigits: 1 })
 
-/** Nothing moves for this long before it is said, in milliseconds. */
 const patience = 4000
 
 export function stateOf({ phase, refusedCount }: Transfer): {
@@ -25,14 +24,17 @@ export function stateOf({ phase, refusedCount }: Transfer): {
   }
 }
 
-/** How far it is, e.g. `3.2 MB of 8 MB, 40 %`. What a file grew by while it was copied makes no more than all. */
+/** For example `3.2 MB of 8 MB, 40%`. Omits the total if a file grew past it during the transfer. */
 export function amountText({ bytes, totalBytes }: Pick<Transfer, 'bytes' | 'totalBytes'>): string {
   if (totalBytes === null || totalBytes < bytes) return bytesText(bytes)
   const percent = totalBytes === 0 ? 100 : Math.floor((100 * bytes) / totalBytes)
   return `${bytesText(bytes)} of ${bytesText(totalBytes)}, ${percent}%`
 }
 
-/** Its pace while it runs, and what it came to afterwards. @param now milliseconds since the epoch */
+/**
+ * Returns the rate and time remaining, or a summary once finished.
+ * @param now Milliseconds since the epoch.
+ */
 export function paceText(transfer: Transfer, now: number): string {
   const { phase, bytes, totalBytes, bytesPerSecond, files, startedAt, endedAt } = transfer
   if (phase !== 'running')

@@ -29,7 +29,7 @@ const places = {
   incomplete: { group: '', version: 'v1', resource: 'pods' },
 } as const
 
-/** What nodes and namespaces ask for, may use and use, live. */
+/** Live requests, limits and usage by node and namespace. */
 export function UsageView({ context }: { readonly context: ContextId }) {
   const { value, error } = useLooked('usage.cluster', { context })
   const isPatient = useLater(200)
@@ -160,7 +160,7 @@ function emptyOf(tab: Tab, all: number, { sources }: ClusterUsage) {
   return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
 }
 
-/** Only of all pods as they are now can it be said that none lacks anything. */
+/** Reports success only if the Pod list is both complete and current. */
 function completeness(source: OverviewSource | undefined) {
   if (source === undefined || source.state === 'notServed')
     return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }

@@ -31,7 +31,7 @@ const units: readonly (readonly [Unit, string])[] = [
   ['memory', 'Memory'],
 ]
 
-/** Columns of figures of nodes and namespaces: use, requests and limits of each resource. */
+/** Metric columns for nodes and namespaces: usage, requests and limits of each resource. */
 export const allFigures = units.flatMap(([, name]) => [
   { name, description: `${name} usage` },
   { name: `${name} requests`, description: `Sum of the Pods' ${name} requests` },
@@ -41,7 +41,7 @@ export const useFigures = units.map(([, name]) => ({ name, description: `${name}
 
 type RowFigures = LocalRow['figures']
 
-/** Use, requests and limits, each against the same bound. */
+/** Builds the usage, request and limit cells, each relative to its bound. */
 function figuresAgainst(
   figures: Figures,
   word: BoundWord,
@@ -73,7 +73,7 @@ function figuresAgainst(
   ) as RowFigures
 }
 
-/** Requests and limits may be more than there is: then something may not find a place, or be ended. */
+/** Warns if the value exceeds the bound, since overcommitted Pods may be unschedulable or killed. */
 function against(
   unit: Unit,
   value: number | null,
@@ -133,7 +133,7 @@ export function podRows(pods: readonly PodUsage[]): readonly LocalRow[] {
   }))
 }
 
-/** The quota that leaves the least for a resource. */
+/** Returns the strictest quota for a resource. */
 function quotaOf(quotas: readonly QuotaLine[], unit: Unit, part: 'requests' | 'limits') {
   const names = part === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
   const fitting = quotas.filter(({ resource }) => names.includes(resource))

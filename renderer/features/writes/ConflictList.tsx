@@ -7,7 +7,7 @@ import { sideText } from './words.ts'
 
 export interface ConflictListProps {
   readonly contested: readonly Contested[]
-  /** The text is of several objects, so that each is named. */
+  /** Shows each conflict's object, for drafts that contain several. */
   readonly namesObjects: boolean
   readonly onDecide: (those: readonly Contested[], decision: Decision) => void
   readonly ref: Ref<HTMLElement>
@@ -19,10 +19,10 @@ const words = {
   release: { button: 'Release ownership', state: 'release' },
 } as const
 
-/** Rows that are drawn, the undecided ones first where there are more. */
+/** Above this limit, unresolved conflicts are listed first. */
 const mostRows = 100
 
-/** Fields that others manage, each with what can be done about it. */
+/** Lists field ownership conflicts and lets the user resolve them. */
 export function ConflictList({ contested, namesObjects, onDecide, ref }: ConflictListProps) {
   const open = contested.filter(({ decision }) => decision === null)
   const rows =

@@ -5,11 +5,11 @@ import type { DraftSummary } from '#shared/ipc/index.ts'
 
 export interface DiscardButtonProps {
   readonly draft: DraftSummary
-  /** Nothing was typed, so that nothing can be lost. */
+  /** Skips the confirmation because there are no edits to lose. */
   readonly isUntouched?: boolean
 }
 
-/** Discards a draft, after a question where work would go with it. */
+/** Discards a draft, with a confirmation if it has edits. */
 export function DiscardButton({ draft: { id, title }, isUntouched = false }: DiscardButtonProps) {
   const [isAsking, setIsAsking] = useState(false)
   const close = () => setIsAsking(false)

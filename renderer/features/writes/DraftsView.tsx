@@ -5,7 +5,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 
-/** Texts of a context that are not written to it yet. */
+/** Lists a context's unapplied drafts. */
 export function DraftsView({ context }: { readonly context: ContextId }) {
   const { value, error } = useStream('writes.drafts', {})
   const name = useContextEntry(context)?.label ?? context

@@ -14,18 +14,18 @@ import { stepState } from './words.ts'
 
 export interface EditDiffProps {
   readonly open: OpenDraft
-  /** Of the text as it stands; null before the server was asked about it. */
+  /** The dry run plan for the current text. Null until a dry run completes. */
   readonly plan: Plan | null
-  /** The text is a patch, and no version of what was opened. */
+  /** The text is a patch rather than a full object. */
   readonly isPatch: boolean
   /** The review is open and shows the impact itself. */
   readonly isReviewing: boolean
-  /** The object is to be deleted and created anew, as its field cannot be changed. */
+  /** Deletes and recreates the object in order to change an immutable field. */
   readonly onRecreate: () => void
   readonly onUpdateStatus: () => void
 }
 
-/** What was typed against what was opened; after a dry run what the server would make of it. */
+/** Shows the user's edits as a diff, or the dry run result once there is one. */
 export function EditDiff({ open, plan, isPatch, isReviewing, onRecreate, onUpdateStatus }: EditDiffProps) {
   return (
     <section className={styles.side} aria-label="Preview">
@@ -86,7 +86,7 @@ function Planned({ plan, isReviewing, onRecreate, onUpdateStatus }: PlannedProps
   )
 }
 
-/** Milliseconds without a key before the text is compared: no key waits for the comparison of a long one. */
+/** Debounced so that diffing a long text does not slow down typing. */
 const comparePause = 150
 
 function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDraft }) {

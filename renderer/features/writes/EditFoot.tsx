@@ -16,7 +16,7 @@ export interface EditFootProps {
   readonly onReview: () => void
 }
 
-/** Where a draft goes, and what can be done with it. */
+/** Shows a draft's target context and actions. */
 export function EditFoot({ context, open: { draft, text, opened }, planning, onReview }: EditFootProps) {
   const entry = useContextEntry(context)
   const [isSaving, setIsSaving] = useState(false)

@@ -10,7 +10,7 @@ export interface EditHeadProps {
   readonly planning: Planning
 }
 
-/** What is edited, whether it is kept, and how it will be sent. */
+/** Shows a draft's title, save status and apply options. */
 export function EditHead({ open, planning }: EditHeadProps) {
   const { draft } = open
   const { choices, choose } = planning

@@ -8,12 +8,12 @@ import { sideText } from './words.ts'
 export interface EditNoticesProps {
   readonly draft: Draft | null
   readonly merging: Merging
-  /** Why the server could not be asked. */
+  /** The error from the dry run request. */
   readonly error: string | null
   readonly isProtected: boolean
 }
 
-/** What holds for the whole draft: where its object stands, what came in, and what has to be decided. */
+/** Banners for the draft's status, merged live changes and merge conflicts. */
 export function EditNotices({ draft, merging, error, isProtected }: EditNoticesProps) {
   return (
     <>

@@ -24,11 +24,11 @@ import styles from './Writes.module.css'
 export interface EditViewProps {
   readonly context: ContextId
   readonly draft: string
-  /** The draft that was shown here was written or discarded. */
+  /** Called after the draft is applied or discarded. */
   readonly onOver: () => void
 }
 
-/** An object or any YAML in an editor, beside what it would make of what is live; sent after a review. */
+/** A YAML editor with a preview of the changes. Changes are applied only after a review. */
 export function EditView({ context, draft: id, onOver }: EditViewProps) {
   const open = useDraft(id)
   const { draft, error } = open
@@ -67,7 +67,7 @@ function Editing({ context, open }: EditingProps) {
   const isSending = draft?.isSending === true
   const updateStatus = (): void => void planning.planStatus().then(setReviewed, announceError)
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons within, not a control of its own
+    // biome-ignore lint/a11y/noStaticElementInteractions: only handles shortcuts for the buttons inside
     <div
       className={styles.view}
       tabIndex={-1}
@@ -135,7 +135,7 @@ function Editing({ context, open }: EditingProps) {
   )
 }
 
-/** Asks the server, and goes on to what comes next: conflicts to decide, or the review where there is something to send. */
+/** Runs a dry run, then focuses any unresolved conflicts or opens the review. */
 function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
   const conflicts = useRef<HTMLElement>(null)
   // The list may not be rendered yet when the plan arrives, so an effect moves the focus.
@@ -161,7 +161,7 @@ function nothingToApply({ steps }: Plan): string {
     : 'No changes to apply.'
 }
 
-/** The plan whose object is to be deleted and created anew; it outlives its text. */
+/** Captures the plan for a delete-and-recreate, so that it survives later changes to the text. */
 function useRecreation(current: Plan | null, onCreate: () => void) {
   const [plan, setPlan] = useState<Plan | null>(null)
   const latest = useRef(onCreate)
@@ -171,14 +171,14 @@ function useRecreation(current: Plan | null, onCreate: () => void) {
   return { plan, start: () => setPlan(current), create, close }
 }
 
-/** @param withMod what keys do together with Ctrl or Cmd */
+/** @param shortcuts Handlers for keys pressed with Ctrl or Cmd. */
 function onKeyDown(
   event: KeyboardEvent<HTMLElement>,
   context: ContextId,
   withMod: Readonly<Record<string, () => void>>,
 ): void {
   const { currentTarget, target } = event
-  // Events of dialogs come through here too, though they stand elsewhere in the page.
+  // Ignore events that bubble through React from dialog portals.
   if (event.defaultPrevented || !(target instanceof Element) || !currentTarget.contains(target)) return
   const key = shortcutKey(event)
   if ((event.ctrlKey || event.metaKey) && (key === 's' || key === 'Enter')) {

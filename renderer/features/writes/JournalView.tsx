@@ -18,7 +18,7 @@ import styles from './Writes.module.css'
 const pageSize = 100
 const outcomes = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
 
-/** Everything that Gatehouse wrote, newest first, with the way back where there is one. */
+/** Lists the changes that Gatehouse applied, newest first, with Undo where available. */
 export function JournalView({ context }: { readonly context: ContextId }) {
   const [search, setSearch] = useState('')
   const [isEverywhere, setIsEverywhere] = useState(false)
@@ -26,7 +26,7 @@ export function JournalView({ context }: { readonly context: ContextId }) {
   const version = useStream('writes.journalVersion', {}).value
   const asked = { search, context: isEverywhere ? '' : context, from, count: pageSize }
   const { value, error, again } = useCall('writes.journal', asked)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new entry is the reason to ask again
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refetch when the history version changes
   useEffect(again, [version, again])
   const total = value?.total ?? 0
   return (

@@ -6,7 +6,7 @@ export interface PatchMenuProps {
   readonly rows: readonly DiffRow[]
   /** Name of the file in the patch. */
   readonly file: string
-  /** Both versions, for a merge patch; null where there is none to be had. */
+  /** Returns the old and new objects for a merge patch. Null if a merge patch is unavailable. */
   readonly versions: (() => readonly unknown[]) | null
 }
 

@@ -20,11 +20,11 @@ import styles from './Writes.module.css'
 export interface PlanReviewProps {
   readonly plan: Plan
   readonly onClose: () => void
-  /** The plan was sent, as this run. */
+  /** Called with the run ID after the plan is sent. */
   readonly onSent?: (run: string) => void
 }
 
-/** What a plan would do, asked of the server beforehand. It is sent from here and nowhere else. */
+/** Shows a plan's dry run results for confirmation. This is the only place that sends a plan. */
 export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const entry = useContextEntry(plan.context)
   const [typed, setTyped] = useState('')
@@ -41,11 +41,11 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const isReadOnly = plan.isProtected || entry?.isProtected === true
   const isReady = plan.canSend && !isReadOnly && isTyped && chosen.size > 0 && !isBusy
   const content = useRef<HTMLDivElement>(null)
-  // No button has the focus: keys that were meant for something else send nothing.
+  // Focus the content rather than a button, so that a stray key press cannot apply the plan.
   useEffect(() => {
     if (plan.typed === null) content.current?.focus()
   }, [plan.typed])
-  // Wherever the focus is in the dialog; a key that is still held from the dialog before sends nothing.
+  // Handle Mod+Enter anywhere in the dialog, but ignore key repeats from the previous dialog.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return

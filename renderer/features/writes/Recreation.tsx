@@ -13,15 +13,15 @@ export interface RecreationProps {
   readonly context: ContextId
   readonly plan: Plan
   readonly open: OpenDraft
-  /** Asks what creating the draft anew would do, and shows that. */
+  /** Starts the dry run and review for creating the new object. */
   readonly onCreate: () => void
-  /** It was decided, and is under way until the object is gone. */
+  /** Called when the user cancels, or once the old object is deleted. */
   readonly onClose: () => void
 }
 
 /**
- * What it means to delete an object and create it anew, which is the only way past a field that cannot be changed. The
- * deletion is reviewed like any other; once the object is gone, so is the creation. Neither follows without a press.
+ * Guides the user through deleting and recreating an object to change an immutable field. The deletion and
+ * the creation are each reviewed and confirmed separately.
  */
 export function Recreation({ context, plan, open, onCreate, onClose }: RecreationProps) {
   const [deletion, setDeletion] = useState<Plan | null>(null)
@@ -81,8 +81,8 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
 }
 
 /**
- * Whether the draft could be created, asked before anything is deleted. A server validates and admits an object
- * before it finds its name taken, so that this refusal is the good answer.
+ * Dry-runs the creation before anything is deleted. The API server runs validation and admission before it
+ * detects a name conflict, so `AlreadyExists` means success.
  */
 function useCreation(context: ContextId, open: OpenDraft) {
   const [text] = useState(open.text)
@@ -94,7 +94,7 @@ function useCreation(context: ContextId, open: OpenDraft) {
   const problem = error ?? value?.steps[0]?.problem
   if (problem === undefined || problem.reason === 'AlreadyExists')
     return { isPossible: value !== null, doubt: null }
-  // Addresses, ports and quota may be held by the old object itself.
+  // The old object may itself be using the IP address, port or quota.
   const isPossible = /already allocated|exceeded quota/.test(problem.message)
   const words = isPossible
     ? 'The new object may be accepted after the old object is deleted, but its dry run failed'

@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { RunStep } from '#shared/ipc/index.ts'
 import styles from './Writes.module.css'
 
-/** What the server answered, in clear on the reader's wish, and once: main forgets it as it hands it out. */
+/** Reveals the unmasked response on request. The main process discards it after one read. */
 export function RunAnswer({ run, step }: { readonly run: string; readonly step: RunStep }) {
   const [text, setText] = useState<string | null>(null)
   const show = () => {

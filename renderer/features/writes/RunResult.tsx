@@ -8,7 +8,7 @@ import { RunAnswer } from './RunAnswer.tsx'
 import styles from './Writes.module.css'
 import { phaseWords, problemText } from './words.ts'
 
-/** What came of one request, and the way back. */
+/** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
   const { text, meaning } = phaseWords[step.phase]
   const { entry, ref } = step
@@ -37,12 +37,12 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
   )
 }
 
-/** The inverse of writes, reviewed like any other. */
+/** Plans the reversal of history entries and opens it for review. */
 export function undo(entries: readonly string[]): Promise<void> {
   return review(engine.call('writes.undo', { entries: [...entries] }))
 }
 
-/** Shows a plan once it is made, or says why there is none. */
+/** Opens the review when the plan is ready, or shows the error. */
 export async function review(plan: Promise<Plan>): Promise<void> {
   try {
     openReview(await plan)

@@ -7,7 +7,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { RunResult, review, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
-/** What was sent: how it goes, with a result for each request. */
+/** Shows the progress of applied changes and the result of each request. */
 export function RunsPanel() {
   const runs = useStream('writes.runs', {}).value
   const followed = useFollowedRun()
@@ -27,7 +27,7 @@ export function RunsPanel() {
   )
 }
 
-/** Rows that are shown; those that need a look come first among them. */
+/** Steps that need attention are sorted first, so they are the last to be cut off. */
 const mostSteps = 500
 const runPhases = { running: 'running', done: 'done', failed: 'incomplete', cancelled: 'canceled' } as const
 const urgent: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])

@@ -30,11 +30,11 @@ export interface StepDetailProps {
   readonly step: PlanStep
   /** All requests for the object, in order, if some only change field ownership. */
   readonly requests?: readonly PlanStep[]
-  /** Beside the editor, which leaves little room, and has its own list of conflicts. */
+  /** True next to the editor, where space is limited and conflicts are listed separately. */
   readonly isBeside?: boolean
 }
 
-/** What one request would do: who changes what, what the server says, the diff, and the request as sent. */
+/** Previews one request: changed fields and their causes, server messages, the diff and the body. */
 export function StepDetail({ step, links, requests = [step], isBeside = false }: StepDetailProps) {
   return (
     <div className={styles.detail}>
@@ -46,7 +46,7 @@ export function StepDetail({ step, links, requests = [step], isBeside = false }:
   )
 }
 
-/** Folded away where a dry run says more than it does. */
+/** Starts collapsed if there is a dry run result, which is more informative. */
 function Request({
   step: { title, method, path, body, isPreviewed, isOwnershipOnly, problem },
 }: Pick<StepDetailProps, 'step'>) {
@@ -64,7 +64,7 @@ function Request({
   )
 }
 
-/** Why it is refused, which fields cannot change, and what the server warns of. */
+/** Shows errors, immutable fields and server warnings. */
 function StepNotes({ step, links, isBeside }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
   const { problem, immutable, conflicts, warnings, isPreviewed, at, pods } = step
@@ -156,17 +156,17 @@ function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'befo
   )
 }
 
-/** Rows of the list; the diff shows all. */
+/** Limits only the list. The diff shows every change. */
 const mostChanges = 200
 
 function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
   const [isUnified, setIsUnified] = useState(isBeside || step.live === null || step.result === null)
   const rows = useRows(step.live, step.result)
-  // What is refused, or not known beforehand, has no result: that is no removal.
+  // A rejected or unpreviewed request has no result, which must not be shown as a deletion.
   const isRemoval = step.method === 'DELETE'
   if (rows === null || step.problem !== undefined || (step.result === null && !isRemoval)) return null
   if (step.isStatusIgnored && step.changes.length === 0) return null
-  // The answer of a subresource is no version of its object.
+  // A subresource response has a different kind, so it cannot be diffed against the object.
   if (step.live !== null && step.result !== null && step.live.kind !== step.result.kind) return null
   const Diff = isUnified ? UnifiedDiff : DiffView
   return (
@@ -195,9 +195,9 @@ function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
 
 const fileOf = ({ kind, ref }: PlanStep): string => `${kind.toLowerCase()}-${ref?.name ?? 'new'}.yaml`
 
-/** What servers set of a version is no part of it: the patch would be refused over it. */
+/** Omits server-set fields, which would cause the patch to be rejected. */
 function versionsOf({ live, result, kind }: PlanStep) {
-  // Masked values would be written in the place of the real ones.
+  // A Secret's patch would overwrite the real values with masked ones.
   return live === null || result === null || kind === 'Secret'
     ? null
     : () => [live, result].map(withoutServerFields)

@@ -18,11 +18,11 @@ interface Choice {
 export interface StepsProps {
   readonly links: StepLinks
   readonly steps: readonly PlanStep[]
-  /** Null beside the editor, where they are only looked at. */
+  /** Null in the editor's read-only preview. */
   readonly choice: Choice | null
 }
 
-/** What the steps of a plan would do: of one object in detail, of many as a list. */
+/** Previews a plan: in detail for a single object, or as a list for several. */
 export function Steps({ steps, links, choice }: StepsProps) {
   const main = mainStepOf(steps)
   if (steps.length === 0) return <p>No changes to apply.</p>
@@ -30,7 +30,7 @@ export function Steps({ steps, links, choice }: StepsProps) {
   return <StepDetail step={main} links={links} requests={steps} isBeside={choice === null} />
 }
 
-/** Many requests: which of them are sent, what the server said of each, and the detail of one. */
+/** A filterable list of requests, with selection, dry run results and a detail view. */
 function StepTable({ steps, links, choice }: StepsProps) {
   const [filter, setFilter] = useState('')
   const [shown, setShown] = useState<number | null>(null)

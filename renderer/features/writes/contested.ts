@@ -1,10 +1,10 @@
 import type { FieldConflict, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 
-/** `take`: from its managers; `leave`: to them, with their value; `release`: the same, and gatehouse manages it no longer. */
+/** `take` forces ownership. `leave` keeps the live value. `release` keeps it and also gives up ownership. */
 export type Decision = 'take' | 'leave' | 'release'
 
-/** A field of one object that others manage, and what is to be done about it. */
+/** A field owned by another field manager, and the user's resolution. */
 export interface Contested extends FieldConflict {
   readonly key: string
   readonly kind: string
@@ -12,14 +12,14 @@ export interface Contested extends FieldConflict {
   readonly decision: Decision | null
 }
 
-/** The conflicts of a plan, and those that it lacks because they were left to others: that can be decided anew. */
+/** Returns the plan's conflicts, plus those already left or released, so that the user can change them. */
 export function contestedIn({ steps }: Plan, known: readonly Contested[]): readonly Contested[] {
   const decisions = new Map(known.map(({ key, decision }) => [key, decision]))
   const met = steps.flatMap(({ ref, kind, conflicts }) =>
     conflicts.flatMap(conflict => {
       if (ref === null) return []
       const key = `${refKey(ref)} ${conflict.field}`
-      // The plan takes whatever it still meets, so that nothing else counts as decided.
+      // The plan forces any conflict that it still reports, so only `take` counts as resolved.
       const decision = decisions.get(key) === 'take' ? ('take' as const) : null
       return [{ ...conflict, key, kind, ref, decision }]
     }),

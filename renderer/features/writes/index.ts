@@ -1,7 +1,6 @@
 /**
- * Writing to a cluster: where manifests are edited, the review of every plan before it is sent, runs
- * with a result for each request, drafts, and the journal of what was written. Large: import it when
- * it is shown.
+ * The UI for cluster writes: manifest editor, plan review, run results, drafts and history. This module is
+ * large, so import it lazily.
  */
 export { DraftsView } from './DraftsView.tsx'
 export { EditView } from './EditView.tsx'

@@ -31,19 +31,21 @@ const patches: readonly Option[] = [
   },
 ]
 
-/** What a text has to be that is sent so. */
+/** Returns the form of manifest that a write method expects. */
 export function formOf(name: MethodName, hasObject: boolean): TextForm {
-  // What the text of an opened object lacks is removed from it.
+  // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return hasObject ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'
 }
 
-/** Patches are of one object. */
+/** Patch methods require an existing object. */
 export function methodOptions(hasObject: boolean): readonly Option[] {
   return hasObject ? [...whole, ...patches] : whole
 }
 
-/** An apply is planned as if it took what others manage, so that its result can be shown; it is reviewed once that is decided. */
+/**
+ * Applies are planned with `force` so that a preview is available. Review waits until conflicts are resolved.
+ */
 export function methodOf(name: MethodName): WriteMethod {
   switch (name) {
     case 'apply':

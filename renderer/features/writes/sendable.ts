@@ -1,6 +1,6 @@
 import type { PlanStep } from '#shared/ipc/index.ts'
 
-/** The steps that a review lists. A change of field ownership goes with its write and is listed only if it fails. */
+/** Returns the steps to list in a review. Ownership-only steps are listed only if they fail. */
 export function listedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
   return steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
 }
@@ -11,11 +11,11 @@ export function mainStepOf(steps: readonly PlanStep[]): PlanStep | null {
   return rest.length === 0 ? first : null
 }
 
-/** Steps that are held back, each by the first refused one that it needs, directly or through others. */
+/** Maps each blocked step to the first rejected step that it depends on, directly or transitively. */
 export function heldBy(steps: readonly PlanStep[]): ReadonlyMap<number, PlanStep> {
   const refused = new Map(steps.filter(step => step.problem !== undefined).map(step => [step.index, step]))
   const held = new Map<number, PlanStep>()
-  // What a step needs stands before it.
+  // Steps are ordered after their dependencies.
   for (const { index, after, problem } of steps) {
     if (problem !== undefined) continue
     const by = after.map(each => refused.get(each) ?? held.get(each)).find(each => each !== undefined)
@@ -24,7 +24,7 @@ export function heldBy(steps: readonly PlanStep[]): ReadonlyMap<number, PlanStep
   return held
 }
 
-/** Steps that can be sent: accepted, not held back, and with something to change. */
+/** Returns the indexes of steps that were accepted, are not blocked and change something. */
 export function sendableOf(steps: readonly PlanStep[]): readonly number[] {
   const held = heldBy(steps)
   return listedSteps(steps)
@@ -32,10 +32,7 @@ export function sendableOf(steps: readonly PlanStep[]): readonly number[] {
     .map(({ index }) => index)
 }
 
-/**
- * Steps of the run: what was chosen, and what cannot be sent now. The run says of those why not, and they
- * can be tried again from it.
- */
+/** Includes unsendable steps as well as the selected ones, so that the run can report and retry them. */
 export function sentOf(steps: readonly PlanStep[], chosen: ReadonlySet<number>): readonly number[] {
   const sendable = new Set(sendableOf(steps))
   return steps.map(({ index }) => index).filter(index => chosen.has(index) || !sendable.has(index))

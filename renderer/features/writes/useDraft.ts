@@ -5,35 +5,34 @@ import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
 import type { Draft } from '#shared/ipc/index.ts'
 import type { FieldPath } from '#shared/kube/index.ts'
 
-/** What is typed is kept after so many milliseconds, also while the typing goes on. */
+/** Edits are saved after this delay, even if typing continues. */
 const saveDelay = 300
-/** Calls wait for an engine that is gone; who types must not. */
+/** Calls wait indefinitely while the engine is disconnected, so warn the user after this long. */
 const answerMillis = 3000
 
 export interface OpenDraft {
   readonly draft: Draft | null
   readonly error: AppErrorBody | null
-  /** As typed. */
   readonly text: string
-  /** As it was opened, with what was merged in since. */
+  /** The original text, updated with merged live changes. */
   readonly opened: string
   readonly isSaved: boolean
   readonly saveError: string | null
-  /** Counts what was typed; what is merged in does not count. */
+  /** Counts user edits, excluding merges. */
   readonly typings: number
   readonly change: (text: string) => void
-  /** Takes a text with the changes of others in it, and their version as the new base. */
+  /** Sets the merged text and rebases the draft onto the given resource version. */
   readonly merged: (
     text: string,
     rebased: { resourceVersion: string; undecided: FieldPath[] },
   ) => Promise<void>
-  /** The text of this very moment, which may not be drawn yet. */
+  /** Returns the current text, which may not have rendered yet. */
   readonly latest: () => string
-  /** Resolves once all that was typed is kept. */
+  /** Resolves once all edits are saved. */
   readonly save: () => Promise<void>
 }
 
-/** A draft that is followed, and whose text is kept as it is typed. */
+/** Watches a draft and autosaves its text. */
 export function useDraft(id: string): OpenDraft {
   const { value, error } = useStream('writes.draft', { id })
   const [text, setText] = useState<string | null>(null)
@@ -86,7 +85,7 @@ export function useDraft(id: string): OpenDraft {
     }
   }, [save])
   useQuestionOnLeaving(saveError !== null)
-  // What another window saved takes the place of this text, which would else be saved over it.
+  // Adopt text saved by another window, so that this window does not overwrite it.
   useEffect(() => {
     if (value === null || pending.current !== null || value.version <= own.current) return
     own.current = value.version
@@ -118,7 +117,7 @@ export function useDraft(id: string): OpenDraft {
   }
 }
 
-/** A browser asks before the page is left. Electron would refuse to close without a word. */
+/** Browser only, because Electron would silently refuse to close the window. */
 function useQuestionOnLeaving(isAsked: boolean): void {
   useEffect(() => {
     if (!isAsked || isDesktop()) return
@@ -128,7 +127,7 @@ function useQuestionOnLeaving(isAsked: boolean): void {
   }, [isAsked])
 }
 
-/** `saveError` says it. */
+/** The error is already reported through `saveError`. */
 function alreadySaid(): null {
   return null
 }

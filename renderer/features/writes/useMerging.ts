@@ -7,13 +7,13 @@ import type { FieldPath } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
 import type { OpenDraft } from './useDraft.ts'
 
-/** Milliseconds between two merges: an object may change faster than it can be read. */
+/** Throttles merges, because an object may change faster than the user can read. */
 const mergeDelay = 250
 
 export interface Merging {
-  /** In words, what came into the text by itself. */
+  /** Descriptions of the changes that were merged automatically. */
   readonly taken: readonly string[]
-  /** Fields that both changed and that are not decided yet. */
+  /** Unresolved fields that changed in both the draft and the live object. */
   readonly conflicts: readonly FieldConflict[]
   readonly error: string | null
   readonly decide: (conflict: FieldConflict, side: Side) => void
@@ -23,9 +23,8 @@ type Side = 'mine' | 'theirs'
 type Decided = readonly { readonly conflict: FieldConflict; readonly side: Side }[]
 
 /**
- * Live changes come into the text by themselves, except where both changed the same field: that is asked about until
- * it is decided, after a reload too.
- * @param isPaused the text has to stay as it is: it is being reviewed or sent, or it is a patch
+ * Merges live changes into the draft. Conflicts remain until the user resolves them, even after a reload.
+ * @param isPaused True while the draft is being reviewed or sent, or if it is a patch.
  */
 export function useMerging(
   open: OpenDraft,
@@ -44,11 +43,11 @@ export function useMerging(
       side === 'theirs' ? [conflict.path] : [],
     )
     const found = await engine.call('writes.rebase', { id, text: before, theirs }, signal)
-    // Typed meanwhile: the next turn merges into that.
+    // The user typed in the meantime. The next run merges into the new text.
     if (signal.aborted || open.latest() !== before) return
     const text = applyEdits(before, found.edits)
     editor.current?.merge(found.edits)
-    // Mine is kept against one value of theirs: another one is another question.
+    // A resolution applies to one live value. A different live value is a new conflict.
     const asked = found.conflicts.filter(
       ({ field, theirs }) =>
         !decided.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
@@ -65,7 +64,7 @@ export function useMerging(
   useInTurns(isChanged && !isPaused, occasion, signal =>
     merge(signal).catch((problem: unknown) => {
       const { reason, message } = errorBody(problem)
-      // In the midst of typing a text is often none that can be read.
+      // The YAML is often temporarily invalid while the user is typing.
       if (!signal.aborted && reason !== 'UnreadableText') setError(message)
     }),
   )
@@ -75,13 +74,13 @@ export function useMerging(
     error: isChanged ? error : null,
     decide: (conflict, side) => {
       setDecided(old => [...old, { conflict, side }])
-      // The button goes with its question.
+      // The focused button is about to be removed.
       editor.current?.focus()
     },
   }
 }
 
-/** While it is on, does work whenever the occasion is another one: never twice at once, and each to its end. */
+/** While enabled, runs `task` whenever `key` changes. Each run finishes before the next starts. */
 function useInTurns(isOn: boolean, occasion: string, work: (signal: AbortSignal) => Promise<void>): void {
   const latest = useRef({ occasion, work })
   latest.current = { occasion, work }

@@ -16,12 +16,12 @@ const firstChoices: DraftChoices = { name: 'apply', fieldValidation: 'Strict', n
 
 interface Asked {
   readonly plan: Plan
-  /** What it was asked for: the plan says nothing of another text, or of other choices. */
+  /** The plan is valid only for this edit count and these choices. */
   readonly typings: number
   readonly choices: DraftChoices
 }
 
-/** The choices of how to send, what was decided of conflicts, and the plan that the server was asked for last. */
+/** Manages a draft's apply options, conflict resolutions and latest dry run plan. */
 export function usePlanning(context: ContextId, { draft, latest, typings, save }: OpenDraft) {
   const [choices, setChoices] = useState(draft?.choices ?? firstChoices)
   const [contested, setContested] = useState<readonly Contested[]>([])
@@ -44,7 +44,7 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
     setChoices(chosen)
     setContested(decided)
     try {
-      // A disk that refuses the draft is said beside its title, and no reason not to write it to the cluster.
+      // A failed draft save is shown in the header and must not block the dry run.
       await save().catch(() => null)
       const params = { context, text, draft: draft?.id ?? null, method: methodOf(name), ...options }
       const fields = { leave: fieldsOf('leave'), release: fieldsOf('release') }
@@ -72,7 +72,7 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
       if (draft === null) return
       engine.call('writes.saveChoices', { id: draft.id, choices: chosen }).catch(announceError)
     },
-    /** Null where the server could not be asked, or the text is another one by now. */
+    /** Resolves to null if the request failed or the text changed in the meantime. */
     ask: (name = choices.name) => askWith({ ...choices, name }, contested),
     decide: (those: readonly Contested[], decision: Decision) =>
       void askWith(
@@ -86,12 +86,12 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
       return engine.call('writes.plan', { ...params, leave: [], subresource: 'status' })
     },
     cancel: () => asking.current?.abort(),
-    /** The plan was sent, and says nothing of what is live any more. */
+    /** Call after sending the plan, which makes it outdated. */
     forget: () => setAsked(null),
   }
 }
 
-/** What the server refuses, at its place in the text. */
+/** Converts server rejections into editor problems. */
 function problemsOf(plan: Plan | null): readonly EditorProblem[] {
   return (plan?.steps ?? []).flatMap(({ problem, at, title }) =>
     problem === undefined || at === undefined

@@ -3,7 +3,7 @@ import { podResults } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
 
-/** Who made a change, as it stands behind it. */
+/** Returns a label for the author of a change. */
 export function causeText({ by, text }: ChangeCause): string {
   if (by === 'mine') return 'you'
   return by === 'other' ? `other field manager: ${text}` : text
@@ -16,13 +16,12 @@ export function excerpt(value: string): string {
   return [...shown, ...(lines.length > 8 ? ['…'] : [])].join('\n') || '""'
 }
 
-/** A value within a sentence; the diff has all of it. */
+/** Shortens a value to one line for use in a sentence. */
 function briefly(value: string): string {
   const line = value.trim().replaceAll(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
 }
 
-/** One side of a conflict. */
 export function sideText(value: string | undefined): string {
   return value === undefined ? 'not set' : briefly(value)
 }
@@ -40,12 +39,12 @@ export const phaseWords: Readonly<
   skipped: { text: 'skipped', meaning: undefined },
 }
 
-/** What is wrong, with its causes where the sentence has them not in it already. */
+/** Appends any causes that the message does not already contain. */
 export function problemText({ message, causes = [] }: AppErrorBody): string {
   return [message, ...causes.filter(cause => !message.includes(cause))].join(' ')
 }
 
-/** What the dry run says of a step, in a word or two. */
+/** Returns a short status label for a step's dry run result. */
 export function stepState(
   step: PlanStep,
   held: ReadonlyMap<number, PlanStep> = new Map(),

@@ -13,7 +13,7 @@ export interface CloseTerminalProps {
   readonly onDone: () => void
 }
 
-/** Closes a terminal: after asking where its process runs, or where a pod stays that was made for it. */
+/** Closes a terminal. Asks for confirmation if it is still running or has a debug Pod to clean up. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   const name = useContextEntry(terminal.context)?.label ?? terminal.context
   const { id, leftBehind } = terminal
@@ -40,7 +40,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       setIsRemoving(false)
     }
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what is over closes at once, also while it is asked for
+  // biome-ignore lint/correctness/useExhaustiveDependencies: close as soon as the terminal finishes, even during the prompt
   useEffect(() => {
     if (isOver) close()
   }, [isOver])
@@ -84,7 +84,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   )
 }
 
-/** @param left e.g. `Pod debug/node-debugger-x` */
+/** @param pod For example `Pod debug/node-debugger-x`. */
 function leftWords(left: string, node: string, context: string): string {
   return `${left} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
 }

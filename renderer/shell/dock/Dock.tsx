@@ -10,9 +10,8 @@ import { type DockTab, DockTabs } from './DockTabs.tsx'
 import { focusFront, hideDock, leaveView, maximiseDock } from './dockFocus.ts'
 import { dockTitle, runningForwards, runningTransfers } from './dockTitles.ts'
 
-/** Pixels. */
 const leastHeight = 80
-/** Pixels reserved for the view, the top bar and the status line. Matches `--most` in the CSS. */
+/** Space for the view, top bar and status bar. Must match the dock's maximum height in the CSS. */
 const leastView = 344
 const keyStep = 24
 
@@ -63,7 +62,7 @@ export function Dock() {
   )
 }
 
-/** Keys that were in front once: what is behind them stays as it was, and the others load nothing. */
+/** Returns the keys of tabs that have been active. Those stay mounted; the rest are not loaded yet. */
 function useShownKeys(front: string): ReadonlySet<string> {
   const shown = useRef(new Set<string>())
   if (front !== '') shown.current.add(front)
@@ -102,7 +101,7 @@ function Buttons({ isMaximised }: { readonly isMaximised: boolean }) {
   )
 }
 
-/** The line above the dock: dragging or the arrows change how high it is. */
+/** Resizes the dock by dragging or with the arrow keys. */
 function Edge({ height }: { readonly height: number }) {
   const most = () => Math.max(Math.round(window.innerHeight / 2), window.innerHeight - leastView)
   const set = (wanted: number) =>
@@ -120,7 +119,7 @@ function Edge({ height }: { readonly height: number }) {
     event.preventDefault()
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a separator that moves is not a rule
+    // biome-ignore lint/a11y/useSemanticElements: a movable separator cannot be an <hr>
     <div
       className={styles.edge}
       role="separator"

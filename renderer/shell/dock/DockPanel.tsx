@@ -37,7 +37,7 @@ export interface DockPanelProps {
   readonly onClose: (key: string) => void
 }
 
-/** What a tab of the dock shows. Stays while another is in front, and then its streams slow down. */
+/** The content of a dock tab. It stays mounted while hidden, with its streams throttled. */
 export const DockPanel = memo(function DockPanel({ item, isFront, onClose }: DockPanelProps) {
   const isOpen = useDock(state => state.isOpen)
   const isActive = isFront && isOpen

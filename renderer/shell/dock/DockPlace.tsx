@@ -6,13 +6,13 @@ import { useDockKeeping } from './useDockKeeping.ts'
 
 const Dock = lazy(async () => ({ default: (await import('./Dock.tsx')).Dock }))
 
-/** Where the dock stands once it was opened. Hidden it stays as it is, with what runs in it. */
+/** Mounts the dock on first open, and keeps it mounted while hidden to preserve its sessions. */
 export function DockPlace() {
   useDockKeeping()
   const isOpen = useDock(state => state.isOpen)
   const isMaximised = useDock(state => state.isMaximised)
   const height = useDock(state => state.height)
-  // Results of writes take the lines that they need; logs and terminals take all there is.
+  // Write results size to their content; logs and terminals use the full height.
   const isFitted = useDock(state => state.front === dockKey({ kind: 'runs' }))
   const wasOpen = useRef(false)
   if (isOpen) wasOpen.current = true

@@ -17,11 +17,11 @@ export interface DockTabsProps {
   readonly onClose: (key: string) => void
 }
 
-/** The tabs of the dock, by the tab pattern of the APG: arrows move, Delete closes. */
+/** Follows the ARIA APG tabs pattern: arrow keys switch tabs and Delete closes one. */
 export function DockTabs({ tabs, front, onSelect, onClose }: DockTabsProps) {
   const list = useRef<HTMLDivElement>(null)
   const words = tabs.map(({ title, detail }) => `${title} ${detail}`).join()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the tab in front comes into sight when it changes, and when those before it grow
+  // biome-ignore lint/correctness/useExhaustiveDependencies: reveal the active tab when it or any title changes
   useEffect(() => {
     list.current
       ?.querySelector('[aria-selected=true]')
@@ -47,7 +47,7 @@ export function DockTabs({ tabs, front, onSelect, onClose }: DockTabsProps) {
   )
 }
 
-/** The place that an arrow, Home or End goes to; null for other keys. */
+/** Returns the tab index that an arrow, Home or End key selects. Null for other keys. */
 function placeAfter(key: string, place: number, count: number): number | null {
   if (key === 'ArrowRight') return (place + 1) % count
   if (key === 'ArrowLeft') return (place - 1 + count) % count
@@ -103,7 +103,7 @@ function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
         type="button"
         className={styles.close}
         tabIndex={-1}
-        // A list of tabs holds tabs alone; by keyboard, Delete closes.
+        // A tablist may contain only tabs. Keyboard users close tabs with Delete.
         aria-hidden="true"
         title={`Close ${tab.title}`}
         onClick={() => onClose(tab.key)}

@@ -18,7 +18,7 @@ const DebugDialog = lazy(async () => ({
   default: (await import('#renderer/features/terminals/index.ts')).DebugDialog,
 }))
 
-/** The dialog of whatever asks before it opens: a container, a debug image, a port, a folder. */
+/** Shows the options dialog for a requested shell, debug session, port forward or file browser. */
 export function StreamDialogs() {
   const asked = useStreamQuestion()
   if (asked === null) return null

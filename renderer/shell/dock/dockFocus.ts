@@ -2,24 +2,23 @@ import { changeDock, currentDock, focusDock } from '#renderer/components/panels/
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { activeRows } from '#renderer/components/table/index.ts'
 
-/** What had the focus before it went to the dock. */
+/** The element that was focused before the dock. */
 let left: HTMLElement | null = null
 
 export function isInDock(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('[data-dock]') !== null
 }
 
-/** Remembers where in the view the focus is. */
 export function leaveView(): void {
   const { activeElement } = document
   if (activeElement instanceof HTMLElement && activeElement !== document.body && !isInDock(activeElement))
     left = activeElement
 }
 
-/** Gives the focus back to where it was in the view, or to the view. */
+/** Restores focus to the view's previously focused element, or to the view itself. */
 export function focusView(): void {
   changeDock({ isMaximised: false })
-  // A view that was hidden by a large dock takes the focus once it is there again.
+  // Wait a frame, because a maximized dock hides the view.
   requestAnimationFrame(() => {
     const view = document.querySelector<HTMLElement>('[data-view-active]')
     const isThere = left?.isConnected === true && left.closest('[hidden]') === null
@@ -28,7 +27,7 @@ export function focusView(): void {
   })
 }
 
-/** From the view to the dock, or back. */
+/** Moves focus between the view and the dock. */
 export function switchPart(from: EventTarget | null): void {
   if (isInDock(from)) focusView()
   else focusDock()
@@ -51,7 +50,7 @@ export function maximiseDock(): void {
   focusDock()
 }
 
-/** Brings the tab beside the one in front to the front. */
+/** Activates the next or previous dock tab. */
 export function stepDockTab(step: 1 | -1): void {
   const { items, front, isOpen } = currentDock()
   if (!isOpen || items.length === 0) return
@@ -61,13 +60,12 @@ export function stepDockTab(step: 1 | -1): void {
   focusDock()
 }
 
-/** Frames for which a dialog that goes may still take the focus, or drop it. */
+/** How many frames a closing dialog may keep interfering with focus. */
 const mostFrames = 60
 
 /**
- * Gives the focus to what is in front in the dock, or to the place that waits for it. A dialog that led
- * here holds the focus while it closes and then drops it where nothing had it before: until it is gone,
- * and no longer than until a key is pressed, the focus is given again.
+ * Focuses the active dock panel. A closing dialog traps focus and then drops it, so this retries for
+ * `maxFrames` frames or until a key is pressed. Returns a function that cancels the retries.
  */
 export function focusFront(dock: HTMLElement): () => void {
   let frame = 0
@@ -79,7 +77,7 @@ export function focusFront(dock: HTMLElement): () => void {
   const give = () => {
     const { activeElement } = document
     const panel = dock.querySelector<HTMLElement>('[data-dock-front]')
-    // The panel itself only holds it until what is in it has loaded.
+    // The panel itself has focus only until its content loads.
     const isFree = activeElement === null || activeElement === panel || activeElement === document.body
     if (left === mostFrames || isFree) {
       const to = panel?.querySelector<HTMLElement>('[data-dock-focus]') ?? panel

@@ -7,7 +7,7 @@ export interface DockStreams {
   readonly transfers: readonly Transfer[] | null
 }
 
-/** Keys of the tabs in which something ended or failed between two looks. What was so at the first look is no news. */
+/** Returns the keys of tabs whose work ended or failed since `previous`. The initial load is ignored. */
 export function dockNews(before: DockStreams, now: DockStreams): readonly string[] {
   const terminals = changed(before.terminals, now.terminals, ({ phase }) => isOver(phase)).map(({ id }) =>
     dockKey({ kind: 'terminal', terminal: id }),
@@ -25,7 +25,6 @@ function isOver(phase: Terminal['phase']): boolean {
   return phase === 'ended' || phase === 'lost' || phase === 'failed'
 }
 
-/** Those that are so now and were not before. */
 function changed<One extends { readonly id: string }>(
   before: readonly One[] | null,
   now: readonly One[] | null,

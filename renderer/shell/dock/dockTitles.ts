@@ -3,14 +3,13 @@ import type { IconName, Meaning } from '#renderer/components/ui/index.ts'
 import type { Terminal, Transfer } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** How a tab of the dock is called and marked. */
 export interface DockTitle {
   readonly icon: IconName
   readonly title: string
   readonly detail: string
-  /** Null for what is about all contexts. */
+  /** Null for tabs that span all contexts. */
   readonly context: ContextId | null
-  /** How it ended; absent while it goes on. */
+  /** A terminal's exit status. Absent while it is running. */
   readonly mark?: { readonly meaning: Meaning; readonly words: string }
 }
 
@@ -63,7 +62,6 @@ function countText(count: number): string {
   return count === 0 ? '' : String(count)
 }
 
-/** Forwards that listen. */
 export function runningForwards(forwards: readonly { readonly phase: string }[] | null): number {
   return (forwards ?? []).filter(
     ({ phase }) => phase === 'open' || phase === 'waiting' || phase === 'starting',
@@ -74,7 +72,6 @@ export function runningTransfers(transfers: readonly Transfer[] | null): number 
   return (transfers ?? []).filter(({ phase }) => phase === 'running').length
 }
 
-/** Terminals whose process may be running. */
 export function runningTerminals(terminals: readonly Terminal[] | null): number {
   return (terminals ?? []).filter(({ phase }) => phase === 'open' || phase === 'connecting').length
 }

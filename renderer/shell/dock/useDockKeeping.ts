@@ -16,10 +16,9 @@ import type { WindowLayout } from '#shared/ipc/index.ts'
 import { onLayoutRepaired, saveLayout, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 
-/** What changes of the dock is written down this long after, in milliseconds. */
 const saveDelay = 800
 
-/** Keeps the dock in step with what runs in main, and with what was written down of it. */
+/** Syncs the dock with the main process's sessions and with the saved layout. */
 export function useDockKeeping(): void {
   const terminals = useTerminals()
   const forwards = useForwards()
@@ -49,7 +48,7 @@ function useWrittenDock(): void {
   const wasOpen = useRef<boolean | null>(null)
   if (kept !== undefined) wasOpen.current ??= kept.isOpen
   useEffect(() => {
-    // The page was loaded anew, and the terminals that it showed go on.
+    // Reopen the dock after a page reload if its terminals are still running.
     if (isThere && hasTerminals && wasOpen.current === true) changeDock({ isOpen: true })
     if (isThere && hasTerminals) wasOpen.current = false
   }, [isThere, hasTerminals])
@@ -106,7 +105,7 @@ function logsAt(text: string, title: string): readonly DockItem[] {
     : []
 }
 
-/** Opens the tab of all forwards or of all transfers, or the terminal that was opened last. */
+/** Opens a dock tab. For `terminal`, opens the active terminal or else the most recent one. */
 export function showInDock(kind: 'forwards' | 'transfers' | 'runs' | 'terminal'): void {
   if (kind !== 'terminal') {
     openInDock({ kind })

@@ -29,7 +29,7 @@ import { outcomeOf } from './outcomes.ts'
 
 export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno, gatekeeper }
 
-/** The served resources that hold policies, constraints and exceptions, in one version each. */
+/** Returns the served policy, constraint and exception resources, one version each. */
 export function engineResources({ resources }: Served): readonly ResourceInfo[] {
   const engines = Object.values(policyEngines)
   const owned = resources.filter(info => engines.some(engine => engine.owns(info)))
@@ -171,7 +171,7 @@ function evaluateCheck(check: EngineCheck, context: EngineContext): readonly Out
   return doubt === null ? outcomes : outcomes.map(outcome => ({ ...outcome, doubt }))
 }
 
-/** What one webhook responds, given the results of the checks that it serves. */
+/** Predicts a webhook's response from the results of the checks that it serves. */
 export function engineResponse(
   state: EngineState,
   engine: EngineId,
@@ -198,7 +198,7 @@ export function engineResponse(
   return { ...response, verdict: isOpen || gaps.length > 0 ? 'unknown' : 'allowed' }
 }
 
-/** A `rego` option that adds each query without an answer to `queries`. */
+/** Wraps a `rego` option so that it adds each query without a result to `queries`. */
 export function collectingQueries(
   answerOf: NonNullable<EngineOptions['rego']>,
   queries: RegoQuery[],

@@ -14,7 +14,7 @@ export function engineRuleId(field: string): string {
 }
 
 /**
- * The address parameters that select an engine's policy in the Policies view.
+ * Returns the route parameters that select an engine's policy in the Policies view.
  * @param field the field of an `EngineRule` or an `EngineExpression`
  */
 export function enginePolicyAddress(

@@ -17,22 +17,20 @@ import {
 import { type Signature, signatures } from './signatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'
 
-/** Most objects of one kind that are listed. */
 const listed = 100
-/** Most kinds of one engine that are read. */
 const mostKinds = 40
 
 export interface EngineInput {
   /** Webhook configurations, policies and bindings. */
   readonly objects: readonly KubeObject[]
   readonly served: Served
-  /** What is known of the objects of a kind; metadata is enough. */
+  /** Lists the objects of a kind. Metadata is sufficient. */
   readonly read: (info: ResourceInfo) => Known
 }
 
 const signs = new WeakMap<KubeObject, Sign | null>()
 
-/** The products behind a configuration, sorted by name, each with what is its own. */
+/** Detects the products that own admission objects. Returns them sorted by name, with their objects. */
 export function* enginesOf({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
   const found = new Map<Signature, { recognisedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
@@ -60,7 +58,7 @@ interface Sign {
   readonly by: string
 }
 
-/** How a configuration, policy or binding is recognised; null where nothing is known of it. */
+/** Matches an object against the known product signatures. Returns null if none matches. */
 function signOf(object: KubeObject): Sign | null {
   const { name, labels } = identityOf(object)
   const webhooks = listOf(object.webhooks).map(fieldsOf)

@@ -18,7 +18,7 @@ export interface UserRoles {
   readonly clusterRoles: readonly string[]
 }
 
-/** What criteria are tested against. */
+/** The input to a matcher. */
 export interface Subject {
   readonly request: TraceRequest
   /** The new object, or the old one for a deletion. Null if unknown. */

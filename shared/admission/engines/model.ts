@@ -17,7 +17,7 @@ export type EngineId = 'kyverno' | 'gatekeeper'
 
 export type EngineAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete'
 
-/** The part of `World` that reading needs. */
+/** The subset of `ClusterState` needed to read policies. */
 export type EngineObjects = Pick<World, 'objects' | 'served'>
 
 /** A Kubernetes object that belongs to an engine. */
@@ -144,7 +144,7 @@ export interface Installation {
 export interface PolicyEngine {
   readonly id: EngineId
   readonly name: string
-  /** Whether the resource holds policies, constraints or exceptions. */
+  /** Whether the resource is one of the engine's policy, constraint or exception kinds. */
   owns(resource: ResourceInfo): boolean
   read(objects: readonly EngineResource[], source: EngineObjects, isOffline: boolean): Installation
   /** Whether the webhook is one of the engine's policy webhooks. */
@@ -187,7 +187,7 @@ export interface EngineContext extends EngineOptions {
 export interface Outcome {
   /** `skip` means that the rule matched, but a condition or an exception applies. */
   readonly outcome: 'notMatched' | 'skip' | 'pass' | 'fail' | 'error' | 'notEvaluated'
-  /** One or two sentences. For `notEvaluated`, they include how to get an answer. */
+  /** One or two sentences. For `notEvaluated`, they include how to get a result. */
   readonly reason: string
   /** The deciding field of the policy, or of `source` if that is set. */
   readonly field: string
@@ -203,7 +203,7 @@ export interface Outcome {
   readonly actions?: readonly EngineAction[]
   /** The object after a mutation that passed. */
   readonly object?: JsonObject
-  /** For `notEvaluated`: how to get an answer. `runQuery` comes with `query`. */
+  /** For `notEvaluated`: how to get a result. `runQuery` requires `query`. */
   readonly remedy?: 'dryRun' | 'installOpa' | 'runQuery' | 'provideObject'
   readonly query?: RegoQuery
   /** For `notEvaluated`: it is also unknown whether the rule matches. */
@@ -221,7 +221,10 @@ export interface EngineResult extends Outcome {
 export interface EngineResponse {
   /** `allowed` only if every rule that could deny or mutate the request was evaluated. */
   readonly verdict: 'allowed' | 'denied' | 'unknown'
-  /** The webhook's status, without the API server's prefix. Can be set for `unknown` if a result has a `doubt`. */
+  /**
+   * The webhook's status, without the API server's prefix. Can be set for `unknown` if a result has an
+   * `uncertainty`.
+   */
   readonly denial: Pick<TraceStatus, 'code' | 'message'> | null
   readonly warnings: readonly string[]
 }
@@ -234,7 +237,7 @@ export interface RegoProgram {
 
 /** One evaluation of a template's `violation` rule. Plain data, so it can leave a worker. */
 export interface RegoQuery {
-  /** Equal for equal queries. */
+  /** Identifies the query for caching. */
   readonly key: string
   /** Equal for queries with the same program and inventory. */
   readonly batchKey: string

@@ -30,7 +30,7 @@ export const needsObject = (field: string): Outcome => ({
   reason: 'The result depends on the object. Provide a manifest to evaluate the rule.',
 })
 
-/** For an expression that reads something unknown. `why` is a clause from the CEL trace. */
+/** The outcome of an expression with unknown input. `reason` is a clause from the CEL trace. */
 export const unknownInput = (why: string, field: string, { request }: EngineContext): Outcome =>
   request.isObjectKnown ? notEvaluated(`Result unknown: ${why}.`, field) : needsObject(field)
 
@@ -52,7 +52,7 @@ export function expressionsAt(
   }))
 }
 
-/** Caches what is read from an object for as long as the object exists. */
+/** Memoizes a function by Kubernetes object, using a WeakMap. */
 export function cachedByObject<Source extends { readonly object: KubeObject }, Value extends object>(
   read: (source: Source) => Value,
 ): (source: Source) => Value {

@@ -4,7 +4,7 @@ import { matchRules } from '#shared/admission/matching/ruleMatch.ts'
 import { at } from '#shared/kube/index.ts'
 import type { EnginePolicy, EngineRule } from './model.ts'
 
-/** The entry that holds an expression, such as `spec.validations[0]` for `spec.validations[0].expression`. */
+/** Returns an expression's parent, such as `spec.validations[0]` for `spec.validations[0].expression`. */
 function entryOf(object: unknown, field: string): unknown {
   return (field.match(/\w+/g) ?? [])
     .slice(0, -1)

@@ -1,9 +1,9 @@
-/** How a product that installs webhooks or policies is recognised. */
+/** Patterns that identify a product's webhooks and policies. */
 export interface Signature {
   readonly id: string
   readonly name: string
   readonly purpose: string
-  /** Labels with their values as patterns; one is enough. */
+  /** Label value patterns. Any one match is sufficient. */
   readonly labels?: Readonly<Record<string, RegExp>>
   /** Name of the configuration or policy. */
   readonly object?: RegExp
@@ -11,7 +11,7 @@ export interface Signature {
   readonly webhook?: RegExp
   /** Name of the Service that is called. */
   readonly service?: RegExp
-  /** Kinds of which it makes webhooks, policies or rules: `*` for all kinds of a group. */
+  /** The kinds from which the product generates webhooks or policies. `*` means the whole group. */
   readonly sources?: readonly { readonly group: string; readonly kind: string }[]
 }
 
@@ -22,7 +22,7 @@ const partOf = (pattern: RegExp): Readonly<Record<string, RegExp>> => ({
   app: pattern,
 })
 
-/** Products, the most particular sign of each first. Sources: their manifests. */
+/** Derived from each product's installation manifests. */
 export const signatures: readonly Signature[] = [
   {
     id: 'kyverno',

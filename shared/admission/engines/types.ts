@@ -1,33 +1,33 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 
-/** A product that installs webhooks or policies, recognised by what it is called. */
+/** A detected product that installs webhooks or policies. */
 export interface Engine {
   /** e.g. `kyverno`. */
   readonly id: string
   /** e.g. `Kyverno`. */
   readonly name: string
-  /** In a sentence: what it does with webhooks. */
+  /** A one-sentence description of what its webhooks do. */
   readonly purpose: string
-  /** How it was recognised, e.g. `label app.kubernetes.io/part-of: kyverno`. */
+  /** The evidence for the match, such as `label app.kubernetes.io/part-of: kyverno`. */
   readonly recognisedBy: string
-  /** Configurations, policies and bindings that are its own. */
+  /** The product's webhook configurations, policies and bindings. */
   readonly objects: readonly EngineObject[]
-  /** Kinds whose objects it turns into these, of those that the server offers; with what is known of them. */
+  /** The served kinds from which the product generates `objects`. */
   readonly sources: readonly EngineSource[]
 }
 
-/** What an engine installed. */
+/** An object installed by an engine. */
 export interface EngineObject extends FindingObject {
-  /** The object it was made of, where it names one as its owner. */
+  /** The object's owner reference, if it has one. */
   readonly madeOf?: FindingObject
 }
 
-/** A kind of which an engine makes webhooks, rules or policies. */
+/** A kind from which an engine generates webhooks, rules or policies. */
 export interface EngineSource {
   readonly group: string
   readonly kind: string
   /** Up to 100 objects, sorted. */
   readonly objects: readonly FindingObject[]
-  /** Number of all of them; null where they may not be read, or are not read yet. */
+  /** The total number of objects. Null if they are unreadable or still loading. */
   readonly count: number | null
 }

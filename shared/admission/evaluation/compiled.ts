@@ -6,12 +6,11 @@ import type { Compiled } from '#shared/cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
-/** The expressions of a policy, ready to be run. */
 export interface PolicyExpressions {
   readonly variables: DeclaredVariables
   readonly matchConditions: readonly Compiled[]
   readonly validations: readonly Compiled[]
-  /** Null where a validation has none. */
+  /** Null for a validation without a `messageExpression`. */
   readonly messages: readonly (Compiled | null)[]
   readonly auditAnnotations: readonly Compiled[]
   readonly mutations: readonly Compiled[]
@@ -19,7 +18,7 @@ export interface PolicyExpressions {
 
 export interface CompiledPolicy {
   readonly policy: Policy
-  /** Compiled when they are first asked for. */
+  /** Compiles on first call. */
   readonly expressions: () => PolicyExpressions
 }
 
@@ -28,12 +27,11 @@ export interface CompiledWebhook {
   readonly matchConditions: () => readonly Compiled[]
 }
 
-/** How many objects are kept compiled; the least recently used go first. */
 const kept = 12_000
 
 /**
- * Policies, bindings and webhooks that were read and compiled, kept from one trace to the next. An object is
- * known by its uid and version, one that has none by itself.
+ * Caches parsed and compiled policies, bindings and webhooks across traces. Entries are keyed by UID and
+ * resource version, or by object identity if those are missing.
  */
 export class CompiledPolicies {
   readonly #policies = new Kept<CompiledPolicy>()
@@ -44,7 +42,7 @@ export class CompiledPolicies {
   readonly #grouped = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly Binding[]>>()
   readonly #bindings = new Kept<Binding>()
   readonly #webhooks = new Kept<readonly CompiledWebhook[]>()
-  /** By release and text: webhooks leave out the same requests in the same words. */
+  /** Keyed by minor version and source, because many webhooks use identical match conditions. */
   readonly #conditions = new LRUCache<string, Compiled>({ max: kept })
   readonly #compilers = new Map<number, PolicyCompiler>()
 
@@ -55,7 +53,7 @@ export class CompiledPolicies {
     })
   }
 
-  /** Policies by name, as they are gone through. */
+  /** Returns policies in evaluation order, which is by name. */
   policies(objects: readonly KubeObject[], minor: number): readonly CompiledPolicy[] {
     const known = this.#sorted.get(objects)
     if (known !== undefined && known.minor === minor) return known.policies
@@ -66,7 +64,7 @@ export class CompiledPolicies {
     return policies
   }
 
-  /** Bindings by the policy that they name, each list by name. */
+  /** Groups bindings by policy name. Each group is sorted by binding name. */
   bindings(objects: readonly KubeObject[]): ReadonlyMap<string, readonly Binding[]> {
     const known = this.#grouped.get(objects)
     if (known !== undefined) return known
@@ -101,7 +99,7 @@ export class CompiledPolicies {
 
 class Kept<Made extends object> {
   readonly #byVersion = new LRUCache<string, Made>({ max: kept })
-  /** For the release that was asked for last: an audit asks for each policy with each object. */
+  /** Fast path for audits, which look up every policy once per audited object. */
   readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly made: Made }>()
 
   get(object: KubeObject, minor: number, make: () => Made): Made {

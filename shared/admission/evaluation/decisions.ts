@@ -12,16 +12,15 @@ import {
 import { hiddenText } from './secrecy.ts'
 import { forConditions } from './surroundings.ts'
 
-/** A validation that does not let the request pass. */
 export interface Refusal {
-  /** Of the validation; 0 where the policy failed as a whole. */
+  /** The validation's index, or 0 if the whole policy failed. */
   readonly index: number
   readonly message: string
   /** `Invalid`, `Forbidden`, … */
   readonly reason: string
-  /** Where it stands, e.g. `spec.validations[0]`. */
+  /** A path such as `spec.validations[0].expression`. */
   readonly field: string
-  /** True where it could not be evaluated. */
+  /** True for an evaluation error, as opposed to a false result. */
   readonly isError: boolean
 }
 
@@ -29,30 +28,30 @@ export type AnnotationOutcome =
   | { readonly type: 'published'; readonly key: string; readonly value: string }
   | { readonly type: 'failed'; readonly message: string; readonly field: string }
 
-/** What a policy says for one binding and parameter. */
+/** The result of a policy for one binding and parameter. */
 export interface Decided {
   readonly conditions: ConditionsOutcome
   readonly refusals: readonly Refusal[]
-  /** Errors that the failure policy lets pass. */
+  /** Errors suppressed by `failurePolicy: Ignore`. */
   readonly ignored: readonly Refusal[]
   readonly annotations: readonly AnnotationOutcome[]
-  /** Why it cannot be told what a validation says; null where all can. */
+  /** Why a validation's result is unknown, or null if all results are known. */
   readonly unknown: string | null
   readonly expressions: readonly ExpressionTrace[]
   readonly evidence?: readonly Evidence[]
 }
 
-/** Longest message of an expression that is taken, in bytes (apis/cel/config.go). */
+/** Longer `messageExpression` results are discarded. Source: apis/cel/config.go. */
 const longestMessage = 5120
-/** Longest value of an audit annotation, in bytes; what is over is cut off. */
+/** Longer audit annotation values are truncated. */
 const longestAnnotation = 10 * 1024
 
 const encoder = new TextEncoder()
 
 /**
- * Evaluates a validating policy as the server does: match conditions, all validations, all their message
- * expressions from what is left of the budget, then audit annotations with one of their own. Source:
- * apiserver, policy/validating/validator.go.
+ * Evaluates match conditions, validations, message expressions and audit annotations, in that order. Messages
+ * use the validations' remaining cost budget, and annotations have their own. Source: apiserver,
+ * policy/validating/validator.go.
  */
 export function decideValidations(compiled: CompiledPolicy, surroundings: Surroundings): Decided {
   const { policy } = compiled
@@ -97,7 +96,7 @@ const errorAt = (index: number, message: string, field: string): Refusal => ({
   isError: true,
 })
 
-/** What failed to be evaluated refuses only under `Fail`. */
+/** Evaluation errors deny the request only under `failurePolicy: Fail`. */
 function governed(policy: Policy, refusals: readonly Refusal[]): Pick<Decided, 'refusals' | 'ignored'> {
   if (policy.failurePolicy.value !== 'Ignore') return { refusals, ignored: [] }
   return { refusals: refusals.filter(each => !each.isError), ignored: refusals.filter(each => each.isError) }
@@ -134,12 +133,12 @@ function validate(policy: Policy, expressions: PolicyExpressions, surroundings: 
 
 interface Messages {
   readonly results: readonly (Evaluated | null)[]
-  /** Why none of them counts; empty where they do. */
+  /** The error that invalidated all messages, or empty. */
   readonly failure: string
   readonly traces: readonly ExpressionTrace[]
 }
 
-// They have no authorizer: a variable that asks one fails in them.
+// Message expressions have no authorizer, so variables that use it fail here.
 function evaluateMessages(
   expressions: PolicyExpressions,
   surroundings: Surroundings,
@@ -180,7 +179,7 @@ function refusalOf(policy: Policy, { result, index, messages }: OneResult): Refu
   return { index, message, reason: validation?.reason.value ?? 'Invalid', field, isError: false }
 }
 
-/** The message that an expression made; empty where it is of no use. */
+/** Returns an empty string if the result is not a valid message. */
 function messageFrom(result: Evaluated | null): string {
   if (result?.type !== 'value' || typeof result.value !== 'string') return ''
   const message = result.value.trim()
@@ -190,7 +189,7 @@ function messageFrom(result: Evaluated | null): string {
 
 interface Annotated {
   readonly annotations: readonly AnnotationOutcome[]
-  /** Why nothing of the policy counts: the budget is spent. */
+  /** Set if the cost budget ran out, which fails the whole policy. */
   readonly failure: string | null
   readonly unknown: string | null
   readonly traces: readonly ExpressionTrace[]

@@ -19,23 +19,21 @@ import {
 import { accessedFields } from './evidence.ts'
 import { type Telling, tellingOf } from './secrecy.ts'
 
-/** What expressions are evaluated with, and which of it is not known. */
 export interface Surroundings {
   readonly input: AdmissionInput
-  /** Variables without a value, with why, e.g. `object`. */
+  /** Maps each unavailable variable, such as `object`, to the reason. */
   readonly unknowns: ReadonlyMap<string, string>
   readonly variables: DeclaredVariables
   readonly isCancelled?: () => boolean
-  /** Only what is decided is wanted: neither values nor the parts of expressions are told. */
+  /** Computes only the outcome, without formatted values or subexpression traces. */
   readonly isBrief?: boolean
 }
 
-/** What came of one expression. */
 export type Evaluated = { readonly evidence?: Evidence } & (
   | {
       readonly type: 'value'
       readonly value: Value
-      /** True where it may repeat what a Secret holds: a text that is made of it must not be told. */
+      /** True if the value may contain Secret data, so text derived from it must not be shown. */
       readonly isHidden: boolean
       readonly trace: ExpressionTrace
     }
@@ -46,11 +44,11 @@ export type Evaluated = { readonly evidence?: Evidence } & (
 
 export const noVariables = new DeclaredVariables()
 
-/** Expressions of one budget, evaluated in order and written down. */
+/** Evaluates and traces expressions that share a cost budget. */
 export class TracedGroup {
   readonly #surroundings: Surroundings
   readonly #budget: number
-  /** Made when there is something to evaluate: many a policy has no conditions and no annotations. */
+  /** Created lazily, because many policies have no conditions or annotations. */
   #group: EvaluationGroup | null = null
 
   constructor(surroundings: Surroundings, budget: number) {
@@ -74,7 +72,7 @@ export class TracedGroup {
     return this.#group
   }
 
-  /** @param field where the expression stands, e.g. `spec.validations[0].expression` */
+  /** @param field The expression's path, such as `spec.validations[0].expression`. */
   evaluate(compiled: Compiled, field: string): Evaluated {
     const { source } = compiled
     const why = whyUnknown(compiled, this.#surroundings)
@@ -171,7 +169,7 @@ const isFieldPath = (expr: Expr): boolean =>
 
 const usedVariables = new WeakMap<Compiled, ReadonlySet<string>>()
 
-/** Names that an expression may use, itself or through variables. Texts within it count too: rather too many than too few. */
+/** Returns every identifier in the source. Words in string literals are safe false positives. */
 function namesIn(compiled: Compiled): ReadonlySet<string> {
   const known = usedVariables.get(compiled)
   if (known !== undefined) return known
@@ -180,7 +178,7 @@ function namesIn(compiled: Compiled): ReadonlySet<string> {
   return names
 }
 
-/** Whether an expression uses one of some variables, itself or through variables of the policy. */
+/** Whether an expression uses any of the names, directly or through policy variables. */
 export function usesAny(
   compiled: Compiled,
   wanted: readonly string[],
@@ -206,7 +204,6 @@ function whyUnknown(compiled: Compiled, { unknowns, variables }: Surroundings): 
   return null
 }
 
-/** What match conditions say together. */
 export type ConditionsOutcome = (
   | { readonly type: 'true' }
   | { readonly type: 'false'; readonly name: string; readonly index: number }
@@ -215,8 +212,8 @@ export type ConditionsOutcome = (
 ) & { readonly expressions: readonly ExpressionTrace[] }
 
 /**
- * All conditions are evaluated, under one budget. One that is false decides, whatever else failed; but nothing
- * does any more once the budget is spent. Source: apiserver, admission/plugin/webhook/matchconditions.
+ * Evaluates all conditions under one cost budget. A false condition takes precedence over errors, unless the
+ * budget runs out. Source: apiserver, admission/plugin/webhook/matchconditions.
  */
 export function evaluateConditions(
   conditions: readonly MatchCondition[],

@@ -18,12 +18,11 @@ import { isJsonObject, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { type Surroundings, TracedGroup } from './evaluate.ts'
 import { hiddenText } from './secrecy.ts'
 
-/** What became of one mutation. */
 export type MutationOutcome = (
   | { readonly type: 'mutated'; readonly object: JsonObject }
-  /** Recorded; the next mutation runs all the same. */
+  /** The failure is recorded, and later mutations still run. */
   | { readonly type: 'failed'; readonly message: string }
-  /** Ends the request whatever the failure policy. */
+  /** Fails the request regardless of `failurePolicy`. */
   | { readonly type: 'ended'; readonly status: TraceStatus }
   | { readonly type: 'unknown'; readonly why: string }
 ) & { readonly expression: ExpressionTrace | null }
@@ -31,7 +30,7 @@ export type MutationOutcome = (
 export interface Mutating {
   readonly compiled: Compiled
   readonly patchType: string
-  /** Where the expression stands. */
+  /** The expression's path in the policy. */
   readonly field: string
   readonly object: JsonObject
   readonly schema: SchemaKnown
@@ -81,7 +80,7 @@ function applyPatch(value: Value, { object, schema }: Mutating, { kind }: Reques
   if (result.type !== 'patched') return failed(`JSON Patch: ${result.message}`)
   if (!isJsonObject(result.document))
     return { type: 'ended', status: internalError('the patched document is not an object') }
-  // A custom resource has no type that fields could be missing from.
+  // Custom resources are unstructured, so strict decoding does not apply.
   const isTyped = schema.state === 'known' && !isCustomGroup(kind.group)
   const unknown = isTyped ? unknownField(schema, object, result.document) : null
   if (unknown !== null) return { type: 'ended', status: internalError(`strict decoding error: ${unknown}`) }
@@ -104,7 +103,7 @@ function unknownField(
   return strict(after).find(message => !earlier.has(message)) ?? null
 }
 
-/** The operation as JSON, or why it is none. */
+/** Converts a CEL JSONPatch value to JSON, or returns an error message. */
 function operationOf(value: Value): Record<string, Json> | string | ServerPanic {
   if (!(value instanceof JsonPatchValue))
     return 'type mismatch: JSONPatchType.expression should evaluate to array of JSONPatch'
@@ -121,10 +120,7 @@ function operationOf(value: Value): Record<string, Json> | string | ServerPanic 
   return operation
 }
 
-/**
- * Whether a subresource has a kind of another group, e.g. a Scale: the server looks for its type in the schemas of
- * that group and version, where only resources of their own are.
- */
+/** Subresource kinds from another group, such as Scale, have no type in that group's schemas. */
 const isForeign = ({ kind, resource }: RequestAttributes): boolean =>
   kind.group !== resource.group || kind.version !== resource.version
 

@@ -46,7 +46,7 @@ const configMap: TraceRequest = {
   oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 's', namespace: 'shop' } },
 }
 
-/** Every eight characters of what was planted, as it is, encoded, and in other cases. */
+/** Finds any 8-character fragment of a secret value, even if encoded, reversed or in another case. */
 function leaksIn(value: unknown, source: string): readonly string[] {
   const text = JSON.stringify(value).replaceAll(JSON.stringify(source).slice(1, -1), '')
   const found: string[] = []

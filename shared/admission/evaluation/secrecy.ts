@@ -11,29 +11,29 @@ import {
 import type { AdmissionInput } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf } from '#shared/kube/index.ts'
 
-/** How the values of an expression are told. */
+/** Formats an expression's values, redacting anything derived from a Secret. */
 export interface Telling {
-  /** In words for people; `hidden` where it may hold a value of a Secret, or what was made of one. */
+  /** Formats the value of a subexpression. */
   value(value: Result, expr: Expr): string
-  /** The value of the whole expression. */
+  /** Formats the value of the whole expression. */
   result(value: Value): string
-  /** An error, without what it may repeat of a Secret. */
+  /** Redacts an error message. */
   message(message: string): string
-  /** Whether the value of the whole expression may hold what a Secret holds. */
+  /** Whether the expression's result may contain Secret data. */
   readonly isHidden: boolean
 }
 
-/** Stands in brackets behind a part of an expression. */
+/** Shown in brackets after a subexpression. */
 const hidden = 'hidden'
-/** Stands for a text that was made of a Secret. */
+/** Replaces text derived from a Secret. */
 export const hiddenText = '(hidden: may contain a Secret value)'
-/** Digits of a number that is told all the same: no size of a Secret has more. */
+/** Numbers this short are shown, which covers every possible Secret size. */
 const mostDigits = 7
 
 const contentRoots = ['object', 'oldObject', 'params'] as const
-/** Variables that hold nothing of an object. */
+/** Variables that cannot contain Secret data. */
 const openRoots = ['request', 'authorizer', 'namespaceObject']
-/** Fields of a Secret that anybody sees who sees that it is there. */
+/** Secret fields that are safe to show. */
 const openFields = new Set(['apiVersion', 'immutable', 'kind', 'type'])
 const openMetadata = new Set([
   'creationTimestamp',
@@ -50,9 +50,8 @@ const openMetadata = new Set([
 ])
 
 /**
- * How values may be told where Secrets are among what is evaluated: texts, lists and all else that could
- * repeat one, whole, in part or transformed, are hidden as soon as the expression reads a Secret beyond
- * what names it. Truth values stay, and numbers that are no longer than a size.
+ * If an expression reads a Secret's sensitive fields, the formatter hides every value that could leak them,
+ * even in transformed form. Booleans and small numbers stay visible.
  */
 export function tellingOf(input: AdmissionInput, compiled: Compiled): Telling {
   const { expr, source } = compiled
@@ -88,7 +87,7 @@ function isSecretRoot(root: (typeof contentRoots)[number], input: AdmissionInput
   return root !== 'params' && asked.group === '' && asked.kind === 'Secret'
 }
 
-/** Names that macros bind: they may hide a variable of the same name. */
+/** Macro variables can shadow a public variable of the same name. */
 function namesBoundIn(expr: Expr): readonly string[] {
   const names: string[] = []
   const waiting = [expr]
@@ -109,7 +108,7 @@ function readsClosed(root: Expr, open: ReadonlySet<string>, secrets: ReadonlySet
   return false
 }
 
-/** `object.metadata.name` and its like, of a Secret. */
+/** Whether the expression selects a safe Secret field, such as `object.metadata.name`. */
 function isOpenPath(expr: Expr, secrets: ReadonlySet<string>): boolean {
   const fields: string[] = []
   let at = expr
@@ -119,7 +118,7 @@ function isOpenPath(expr: Expr, secrets: ReadonlySet<string>): boolean {
   return first === 'metadata' ? openMetadata.has(second) : fields.length === 1 && openFields.has(first)
 }
 
-/** A value that tells nothing of a text, in words; null for any other. */
+/** Formats null, booleans and small numbers. Returns null for any other value. */
 function plain(value: Value): string | null {
   if (value === null || typeof value === 'boolean') return describeValue(value)
   if (typeof value !== 'number' && typeof value !== 'bigint' && !(value instanceof UintValue)) return null
@@ -127,7 +126,7 @@ function plain(value: Value): string | null {
   return (text.match(/\d/g) ?? []).length <= mostDigits ? text : null
 }
 
-/** Errors that repeat nothing of what was evaluated, or only what is written in the expression. */
+/** Error messages that cannot contain evaluated data. */
 const openErrors =
   /^(?:no such overload(?:: [^'"]*)?|(?:division|modulus) by zero|(?:unsigned )?integer overflow|index out of range: -?\d{1,7}|index -?\d{1,7} out of range|invalid substring range\. start: -?\d{1,7}, end: -?\d{1,7}|type conversion error from '[\w.]+' to '[\w.]+'|optional\.none\(\) dereference|operation cancelled: actual cost limit exceeded|unable to parse numeric part of quantity|quantities must match the regular expression '\S+')$/
 

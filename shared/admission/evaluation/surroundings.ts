@@ -17,9 +17,8 @@ export interface HandedOver {
 }
 
 /**
- * What the expressions of a webhook or policy are evaluated with; what is not known of it is named.
- *
- * @param converted the object as it is handed over, where that is known already
+ * Builds the CEL inputs for a webhook or policy, and records which of them are unknown.
+ * @param converted The object in the matched version, if it is already converted.
  */
 export function surroundingsOf(
   run: {
@@ -46,7 +45,7 @@ export function surroundingsOf(
     params,
     request: attributesOf(request, as),
     namespaceObject: null,
-    // A snapshot answers no access reviews, but a complete one has all roles and bindings.
+    // A snapshot cannot run access reviews, but a complete one has all roles and bindings.
     authorize: world.served.isComplete ? question => decideByRbac(world, question).answer : world.authorize,
   }
   const { isCancelled } = run
@@ -67,14 +66,14 @@ function handedOver(
   return null
 }
 
-/** The same for match conditions, which see the resource as it was asked for. */
+/** Match conditions see the originally requested resource and no `namespaceObject`. */
 export function forConditions(surroundings: Surroundings): Surroundings {
   const { input } = surroundings
   const request = { ...input.request, resource: input.request.requestResource }
   return { ...surroundings, input: { ...input, request, namespaceObject: null } }
 }
 
-/** The namespace as policies see it; a missing one ends the request, whatever the failure policy. */
+/** A missing namespace fails the request regardless of `failurePolicy`. */
 export type NamespaceOfRequest =
   | { readonly type: 'none' }
   | { readonly type: 'found'; readonly namespace: KubeObject }
@@ -95,7 +94,7 @@ export function withNamespace(surroundings: Surroundings, found: NamespaceOfRequ
   return { ...surroundings, unknowns }
 }
 
-/** The request as expressions see it, for an object handed over as some kind. */
+/** Builds the CEL `request` variable for the matched kind and resource. */
 export function attributesOf(
   request: TraceRequest,
   matched: { readonly kind: TraceRequest['kind']; readonly resource: TraceRequest['resource'] },

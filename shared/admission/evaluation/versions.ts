@@ -7,16 +7,14 @@ import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
 import { convertible, readDefinition } from '#shared/apiserver/schema/definition.ts'
 import { type GroupVersionKind, isMapping, type JsonObject } from '#shared/kube/index.ts'
 
-/** How the server knows the kind of an object. */
 export type KindKnown =
   | { readonly type: 'builtIn' }
   | { readonly type: 'custom'; readonly custom: CustomKind; readonly definition: string }
-  /** Served by an API server of its own (`isAggregated`), or not known yet. */
+  /** The kind is served by an aggregated API server, or its CRD is unavailable. */
   | { readonly type: 'unknown'; readonly why: string; readonly isAggregated: boolean }
 
-/** The definition of a request's kind. */
 export function kindOf({ resource, kind }: TraceRequest, world: World): KindKnown {
-  // A scale of a custom resource is of a built-in kind.
+  // The Scale subresource of a custom resource is a built-in kind.
   if (!isCustomGroup(resource.group) || !isCustomGroup(kind.group)) return { type: 'builtIn' }
   const { name, definition, isAbsent, why: notKnown } = customDefinition(resource, world)
   if (definition === undefined) {
@@ -36,7 +34,7 @@ export type Converted =
 const isSame = (one: GroupVersionKind, other: GroupVersionKind): boolean =>
   one.group === other.group && one.version === other.version && one.kind === other.kind
 
-/** An object of the request as another kind has it that is the same resource. */
+/** Converts an object to an equivalent version of the same resource. */
 export function convertedTo(
   object: JsonObject | null,
   to: GroupVersionKind,
@@ -57,8 +55,8 @@ export function convertedTo(
 }
 
 /**
- * What becomes of an object that was changed: decoded, with defaults filled in again. A custom resource keeps all
- * else that a mutation left, empty labels and fields that its kind does not have, until it is stored.
+ * The result of decoding and defaulting a mutated object. A custom resource keeps unknown fields and empty
+ * metadata until it is stored.
  */
 export type Redecoded =
   | { readonly type: 'decoded'; readonly object: JsonObject }

@@ -17,7 +17,7 @@ export interface HealthSources extends ServiceSources {
 
 const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
 
-/** The only verdict on a webhook. */
+/** The single source of truth for a webhook's status. */
 export function webhookHealth(
   entry: WebhookEntry,
   all: readonly WebhookEntry[],
@@ -45,7 +45,7 @@ export function webhookHealth(
   }
 }
 
-/** Why a webhook is failing, if it is. Until its status has loaded, the configuration decides. */
+/** Returns why a webhook is failing, if it is. Falls back to configuration problems. */
 export function failureReason({ problems }: WebhookEntry, health?: WebhookHealth): string | undefined {
   return health?.status === 'failing' ? health.reason : problems.find(each => each.failure)?.failure
 }
@@ -83,7 +83,7 @@ function attributedVerdict(
   const verdict = callVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
   const shared = evidence.observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
   if (twin === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
-  // Newer shared metrics cannot set a status, but they can put it in doubt.
+  // Newer shared metrics cannot set a status, but they make it unverified if they contradict it.
   if (verdict.status === (shared.counts.failed ? 'failing' : 'working')) return verdict
   return notVerified(`${describeCalls(shared)}, but a webhook in ${twin.ref.name} has the same name`)
 }

@@ -4,7 +4,7 @@ const family =
   /^apiserver_(admission_webhook|(?:validating|mutating)_admission_policy|crd_conversion_webhook)_/
 const maxSeries = 20_000
 
-/** One reading of the API server's `/metrics`. Keeps only the admission and conversion series. */
+/** One scrape of the API server's `/metrics`. Keeps only the admission and conversion series. */
 export class AdmissionMetrics {
   /** By `PHASE/WEBHOOK`, `conversion/CRD` or `policy/PHASE/POLICY`. */
   readonly series = new Map<string, Record<string, number>>()

@@ -1,7 +1,7 @@
 import type { Certificate } from '#shared/admission/model/certificates.ts'
 import type { ServingFault } from './types.ts'
 
-/** What of a serving certificate does not fit. @param isTrusted whether one of the bundle vouches for it */
+/** @param isTrusted Whether the certificate chains to a CA in the bundle. */
 export function servingFaults(
   certificate: Certificate,
   serverName: string,
@@ -21,7 +21,7 @@ export function servingFaults(
   return faults
 }
 
-/** As TLS compares: without case, a leading `*` standing for exactly one label. */
+/** TLS hostname matching: case-insensitive, and a leading `*` matches exactly one label. */
 export function isNameFor(pattern: string, name: string): boolean {
   const [left, right] = [pattern.toLowerCase(), name.toLowerCase()]
   if (left === right) return true

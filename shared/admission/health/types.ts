@@ -2,29 +2,25 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { Certificate } from '#shared/admission/model/certificates.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
-/** What is known of the certificate that a webhook’s server presents. */
+/** The certificate that a webhook's server presents, if known. */
 export type ServingCertificate =
   | {
       readonly state: 'known'
       readonly certificate: Certificate
-      /**
-       * The Secret that the Pods behind the Service mount, or that names the Service; or the Pod that
-       * presented it in a TLS handshake.
-       */
+      /** The Secret that contains the certificate, or the Pod that presented it in a TLS handshake. */
       readonly source: FindingObject
-      /** How it was obtained, in a sentence. */
+      /** User-facing description of how the certificate was found. */
       readonly foundBy: string
-      /** Empty when it fits. Its end is for the reader to compare with the clock. */
+      /** Excludes expiry, which callers must check against the current time. */
       readonly faults: readonly ServingFault[]
     }
   | { readonly state: 'unknown'; readonly why: string }
-  /** Secrets are read, and servers asked, only when somebody wants it. */
+  /** Secrets are read and servers are contacted only on demand. */
   | { readonly state: 'notAsked' }
 
 export interface ServingFault {
-  /** Signed by none of the bundle, or not valid for the name that is called. */
+  /** Not signed by a CA in the bundle, or not valid for the webhook's hostname. */
   readonly type: 'untrusted' | 'name'
-  /** In a sentence. */
   readonly text: string
 }
 
@@ -42,7 +38,7 @@ export interface LatencyRange {
 
 /** Calls that were made between `from` and `at`, in milliseconds since the epoch. */
 export interface Observation {
-  /** `totals` is a first metrics reading. Its calls have no date, so `from` is 0. */
+  /** `totals` is the first metrics scrape. Its calls have no timestamps, so `from` is 0. */
   readonly source: 'totals' | 'metrics' | 'error' | 'test'
   readonly from: number
   readonly at: number
@@ -79,14 +75,13 @@ export interface CallVerdict {
   readonly observedAt: number
 }
 
-/** Something the cluster told of an object lately. */
 export interface HealthEvent {
   readonly about: FindingObject
   readonly type: string
   readonly reason: string
   readonly message: string
   readonly count: number
-  /** Milliseconds since the epoch; 0 when not told. */
+  /** Milliseconds since the epoch, or 0 if unknown. */
   readonly at: number
 }
 
@@ -98,7 +93,7 @@ export interface WebhookHealth extends CallVerdict {
   readonly counts: Counts
   /** `counts` has the totals since the API server started, because no later call was observed. */
   readonly isTotal: boolean
-  /** The latest first. */
+  /** Newest first. */
   readonly events: readonly HealthEvent[]
 }
 
@@ -109,7 +104,7 @@ export interface PolicyHealth {
   readonly counts: Counts | null
 }
 
-/** How the server’s own measures were read. */
+/** The state of the last API server metrics scrape. */
 export type MeasuresNote =
   | { readonly state: 'notRead'; readonly why: string }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }

@@ -3,16 +3,16 @@ import { formatLatency, quantile } from './metrics.ts'
 import type { CallEvidence, CallVerdict, Observation } from './types.ts'
 
 export const recentMs = 600_000
-/** A success expires. A failure stays until a repair. */
+/** Successes expire after this long. Failures persist until the webhook is fixed. */
 const successExpiryMs = 3_600_000
-/** With fewer calls, p99 is a single outlier, so the median decides. */
+/** With fewer calls, p99 reflects a single outlier, so the median is used instead. */
 const minCallsForP99 = 20
 
 export function notVerified(reason: string): CallVerdict {
   return { status: 'notVerified', reason, observedAt: 0 }
 }
 
-/** The status that the newest calls since the webhook's last change show. */
+/** Derives a status from the most recent calls since the webhook last changed. */
 export function callVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
   const current = sinceChange(evidence).toSorted((a, b) => a.from - b.from)
   const newest = current.at(-1)
@@ -45,7 +45,8 @@ function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence
   const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
   return observations.filter(({ source, at, counts }) => {
     if (at < changedAt || source !== 'totals') return at >= changedAt
-    // An error from before the change dates the failures. Undated successes cannot vouch for a new change.
+    // Totals have no timestamps. Ignore their failures if an error predates the change, and their successes
+    // if the change is recent.
     return counts.failed ? !hasEarlierError : at - changedAt > recentMs
   })
 }

@@ -23,7 +23,7 @@ export interface Backend {
   /** Has `service` or `url`, and `caBundle`. */
   readonly clientConfig: Fields
   readonly skipsVerification: boolean
-  /** cert-manager is asked to inject the CA bundle. */
+  /** The object has a cert-manager CA injection annotation. */
   readonly isInjected: boolean
   /** The object was never stored in a cluster, so its CA bundle may be added later. */
   readonly isManifest: boolean

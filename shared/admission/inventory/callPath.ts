@@ -13,7 +13,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 
-/** State of one station on the way of a call. */
+/** The state of one hop between the API server and a webhook. */
 type StationState = 'exists' | 'missing' | 'unreadable' | 'loading'
 
 interface SliceStation {
@@ -28,17 +28,17 @@ interface PodStation {
   readonly isTerminating: boolean
 }
 
-/** The way from a Service to the Pods behind it. */
+/** The route from a Service to its Pods. */
 export interface ServicePath {
   readonly ref: ObjectRef
   readonly state: StationState
   readonly error: AppErrorBody | null
   readonly port: number
-  /** False where the object leaves the port out: 443. */
+  /** False if the port was omitted and defaults to 443. */
   readonly portGiven: boolean
-  /** Name and target of the Service's port; `null` when it has no such port or is not known. */
+  /** Null if the Service has no such port or could not be read. */
   readonly servicePort: { readonly name: string; readonly target: string } | null
-  /** Set for a Service of type ExternalName: there are no endpoints to look for. */
+  /** Set for an ExternalName Service, which has no endpoints. */
   readonly externalName: string
   readonly slicesState: StationState
   readonly slicesError: AppErrorBody | null
@@ -46,19 +46,19 @@ export interface ServicePath {
   readonly pods: readonly PodStation[]
   readonly ready: number
   readonly total: number
-  /** What the Service selects its Pods by. */
+  /** The Service's Pod selector. */
   readonly podLabels: Readonly<Record<string, string>>
 }
 
 export interface CallPath {
-  /** The URL that is called; empty when the webhook names no target. */
+  /** The URL that is called. Empty if the webhook has no target. */
   readonly address: string
-  /** Name that the serving certificate must carry. */
+  /** The host name that the serving certificate must match. */
   readonly serverName: string
   readonly service: ServicePath | null
 }
 
-/** What is known of one namespace's Services and slices. */
+/** Looks up a namespace's Services and EndpointSlices. */
 export interface ServiceSources {
   readonly services: (namespace: string) => Known
   readonly slices: (namespace: string) => Known
@@ -134,7 +134,7 @@ function sliceStation(slice: KubeObject): SliceStation {
   }
 }
 
-// A Pod with two address families stands in two slices.
+// Deduplicates Pods, because a dual-stack Pod appears in two slices.
 function podsOf(slices: readonly KubeObject[]): readonly PodStation[] {
   const pods = new Map<string, PodStation>()
   for (const endpoint of slices.flatMap(slice => endpointsOfSlice(slice))) {

@@ -7,29 +7,28 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 
-/** Longest that the API server works on a mutating request, in seconds. */
+/** The API server's deadline for a mutating request. */
 export const requestLimitSeconds = 34
 
-/** Serial webhooks that one request may have to wait for. */
+/** Webhooks that are called in series for one request. */
 export interface SlowChain {
   readonly webhooks: readonly Webhook[]
   /** Sum of the timeouts in seconds. */
   readonly seconds: number
-  /** A request that waits that long, e.g. `create pods`. */
+  /** An example of an affected request, such as `create pods`. */
   readonly request: string
 }
 
-/** Whether a webhook's rules take a request; versions are left aside under `Equivalent`. */
+/** Whether a webhook's rules match a request. Versions are ignored with matchPolicy `Equivalent`. */
 export function actsOn(webhook: Webhook, request: RequestShape): boolean {
   const shape = webhook.matchPolicy.value === 'Exact' ? request : { ...request, version: '' }
   return webhook.rules.some(rule => ruleMatches(rule, shape))
 }
 
 /**
- * For each mutating webhook the worst chain it is part of, where that may outlast a request.
- * Selectors that exclude each other are honoured as far as labels can be tried out; match
- * conditions are taken as true.
- * @param namespaces labels of the namespaces of today; empty when they are not known
+ * Maps each mutating webhook to its slowest chain, if that chain can exceed the request deadline. Mutually
+ * exclusive selectors are detected by trying label combinations. Match conditions are assumed to be true.
+ * @param namespaces The labels of existing namespaces. Empty if unknown.
  */
 export function slowChains(
   webhooks: readonly Webhook[],
@@ -63,8 +62,8 @@ function requestInWords(request: RequestShape): string {
   return `${request.operation.toLowerCase()} ${request.resource === '*' ? 'any resource' : request.resource}${sub}`
 }
 
-// One request for every operation and resource that some rule names: between two named resources
-// the set of webhooks does not change.
+// Returns one request per operation and resource that the rules name. Other requests cannot match a different
+// set of webhooks.
 function requestsOf(webhooks: readonly Webhook[]): readonly RequestShape[] {
   const requests = new Map<string, RequestShape>()
   for (const rule of webhooks.flatMap(each => each.rules)) {
@@ -89,7 +88,7 @@ function requestsOf(webhooks: readonly Webhook[]): readonly RequestShape[] {
   return [...requests.values()]
 }
 
-/** How many assignments of labels are tried before the selectors are taken as compatible. */
+/** Limits the number of label combinations to try. */
 const triedAssignments = 512
 
 function worstTogether(webhooks: readonly Webhook[], namespaces: readonly Labels[]): readonly Webhook[] {
@@ -110,7 +109,7 @@ function worstTogether(webhooks: readonly Webhook[], namespaces: readonly Labels
   return worst
 }
 
-// Namespaces that the selectors cannot tell apart count once.
+// Keeps one namespace from each group that the selectors treat identically.
 function distinct(namespaces: readonly Labels[], webhooks: readonly Webhook[]): readonly Labels[] {
   const selectors = new Map(
     webhooks.map(each => [JSON.stringify(each.namespaceSelector), each.namespaceSelector]),
@@ -122,7 +121,7 @@ function distinct(namespaces: readonly Labels[], webhooks: readonly Webhook[]): 
   return [...kinds.values()]
 }
 
-/** Labels worth trying: every value that a selector mentions, another one, and none. */
+/** Combines, for each key, every value that a selector mentions, one other value, and no value. */
 function assignments(selectors: readonly LabelSelector[]): readonly Labels[] {
   const values = new Map<string, Set<string | null>>()
   for (const { requirements } of selectors.filter(each => !isEmptySelector(each))) {

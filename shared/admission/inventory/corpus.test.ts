@@ -9,7 +9,7 @@ import { known, served } from '#test/support/admission/cluster.ts'
 import { policyInventory } from './policyInventory.ts'
 import { webhookInventory } from './webhookInventory.ts'
 
-// Manifests of public projects, kept beside the checkout; without them these tests are skipped.
+// Manifests from public projects, stored next to the checkout. The tests are skipped without them.
 const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
 const corpus = join(shared, 'corpus')
 const isThere = existsSync(corpus)

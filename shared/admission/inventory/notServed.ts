@@ -6,9 +6,9 @@ import { isCustomGroup, type Served } from '#shared/apiserver/request/served.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /**
- * Kinds and versions that rules name and the server does not offer. Under `Equivalent` a version
- * that is not served still acts for a custom resource whose definition lists it, so such groups
- * are only judged under `Exact`.
+ * Reports resources and versions in the rules that the API server does not serve. With matchPolicy
+ * `Equivalent`, an unserved version still matches if the CRD lists it, so custom resource versions are
+ * checked only with `Exact`.
  */
 export function notServedProblem(
   rules: readonly Rule[],
@@ -17,7 +17,7 @@ export function notServedProblem(
 ): EntryFinding | null {
   if (served.resources.length === 0 || served.isPartial) return null
   const missing = new Set<string>()
-  // Groups that are not installed at all: ordinary beside rules that do act.
+  // Uninstalled groups are common, so they are reported only if no rule can match.
   const absent = new Set<string>()
   let live = 0
   for (const rule of rules) {
@@ -71,7 +71,7 @@ function deadVersions(
   return rule.apiVersions.filter(version => version !== '*' && !kinds.some(kind => kind.version === version))
 }
 
-// Subresources that discovery of aggregated or custom kinds leaves out are not held against a rule.
+// Discovery may omit the subresources of aggregated and custom kinds, so an empty list matches any.
 function offersSubresource(kind: ResourceInfo, sub: string): boolean {
   return (
     sub === '' ||

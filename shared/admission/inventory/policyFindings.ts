@@ -9,7 +9,7 @@ import { namesInWords } from '#shared/admission/model/words.ts'
 import { type AppErrorBody, isNotInDump } from '#shared/errors/index.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** Problems of a policy taken by itself. */
+/** Returns the problems that do not depend on a policy's bindings. */
 export function problemsOfPolicy(policy: Policy): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
@@ -61,7 +61,7 @@ function objectOnDelete(policy: Policy): EntryFinding | null {
 export const notBound = (): EntryFinding =>
   entryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
 
-/** @param gap why the bindings are not all known; null where no more is known of it */
+/** @param readError Why the bindings could not be fully listed, if known. */
 export function bindingsUnreadable(gap: AppErrorBody | null): EntryFinding {
   const away = isNotInDump(gap)
   return unchecked(
@@ -102,7 +102,7 @@ export const reachesNothing = (): EntryFinding =>
     'No existing namespace has the labels that namespaceSelector requires.',
   )
 
-/** What the state of its parameters means for a binding. */
+/** Returns the problems with a binding's parameters. */
 export function problemsOfParams(
   policy: Policy,
   binding: Binding,
@@ -192,7 +192,7 @@ function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): 
   return query === '' || query === null ? 'with any labels' : `with ${query}`
 }
 
-// A configuration error goes by failurePolicy alone; validationActions do not soften it.
+// Only failurePolicy applies to a configuration error. validationActions have no effect.
 function configurationError(
   policy: Policy,
   id: FindingId,

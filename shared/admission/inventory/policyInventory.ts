@@ -35,9 +35,9 @@ export interface PolicyEntry {
   readonly id: string
   readonly ref: ObjectRef
   readonly policy: Policy
-  /** What it matches, in one line. */
+  /** A one-line summary of the rules. */
   readonly matches: string
-  /** Served resources that wildcards of its rules stand for; empty without wildcards. */
+  /** The served resources that the rules' wildcards expand to. */
   readonly covers: readonly string[]
   readonly bindings: readonly string[]
   readonly problems: readonly EntryFinding[]
@@ -47,9 +47,9 @@ export interface BindingEntry {
   readonly id: string
   readonly ref: ObjectRef
   readonly binding: Binding
-  /** Id of its policy; `null` when that is missing or unreadable. */
+  /** The policy's ID. Null if the policy is missing or unreadable. */
   readonly policy: string | null
-  /** How it narrows its policy, in one line. */
+  /** A one-line summary of matchResources. */
   readonly where: string
   readonly params: ParamResolution
   /** `null` without a policy. */
@@ -61,7 +61,7 @@ export interface PolicyInventory {
   readonly sources: readonly SourceNote[]
   readonly policies: readonly PolicyEntry[]
   readonly bindings: readonly BindingEntry[]
-  /** Namespaces of today, sorted; `null` when they may not be read. */
+  /** Existing namespaces, sorted. Null if they cannot be read. */
   readonly namespaces: readonly string[] | null
 }
 
@@ -79,7 +79,7 @@ const plurals = {
   binding: { validating: 'validatingadmissionpolicybindings', mutating: 'mutatingadmissionpolicybindings' },
 } as const
 
-/** Policies, bindings, parameters and reach joined, with what is wrong. Pure; never throws. */
+/** Joins policies with their bindings, parameters and problems. Never throws. */
 export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
   return runSteps(policySteps(snapshot))
 }
@@ -161,7 +161,7 @@ function policyEntry(
   }
 }
 
-/** What the wildcards of rules stand for on this server. */
+/** Expands the rules' wildcards to served resources. */
 export function coversOf(rules: readonly Rule[], served: Served): readonly string[] {
   const wild = rules.filter(rule => rule.resources.some(each => each.includes('*') && each !== '*/*'))
   return [...new Set(wild.flatMap(rule => expandRule(rule, served.resources)))]
@@ -184,7 +184,7 @@ function bindingEntry(
   }
   const reach = reachOf(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
   const query = paramQuery(policy, binding, snapshot.served.resources)
-  // Before discovery is read, no kind is served, and a dump may lack it; that is not the cluster's doing.
+  // Do not report an unserved kind if discovery is pending or failed, or the snapshot is partial.
   const { resources, isPartial, failedGroups } = snapshot.served
   const params: ParamResolution =
     resources.length === 0 ||

@@ -20,32 +20,31 @@ import {
 } from '#shared/kube/index.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** What a policy with a binding, or a webhook, gets to see. */
+/** The requests that a bound policy or a webhook applies to. */
 export interface Reach {
-  /** Namespaces and objects in words, e.g. `namespaces with team=shop; objects with app=web`. */
+  /** For example `namespaces with team=shop; objects with app=web`. */
   readonly where: string
-  /** Resources in words. */
   readonly what: string
-  /** Namespaces of today, sorted; `null` when they may not be read or none can be concerned. */
+  /** Matching existing namespaces, sorted. Null if unknown or if only cluster-scoped kinds match. */
   readonly namespaces: readonly string[] | null
-  /** True when every namespace of today is reached. */
+  /** True if every existing namespace matches. */
   readonly everyNamespace: boolean
   /** An object selector or a match condition excludes some objects. */
   readonly isNarrowed: boolean
   readonly namespacedKinds: boolean
   readonly clusterScopedKinds: boolean
-  /** One line on what is reached today. */
+  /** A one-line summary of what currently matches. */
   readonly today: string
 }
 
-/** What is needed of the cluster to tell a reach; read once for many reaches. */
+/** Cluster data shared by all calls to `computeReach`. */
 export interface Surroundings {
-  /** `null` while they are not known. */
+  /** Null if unknown. */
   readonly namespaces: readonly ObjectIdentity[] | null
-  /** Why there are none, in a few words. */
+  /** Shown when `namespaces` is null. */
   readonly namespacesAway: string
   readonly served: Served
-  /** Names of the namespaces that a selector takes; many webhooks share their selectors. */
+  /** Returns the names of matching namespaces. Cached, because many webhooks share selectors. */
   readonly selected: (selector: LabelSelector) => ReadonlySet<string>
 }
 
@@ -78,7 +77,7 @@ export interface Matcher {
   readonly matchConditions?: readonly unknown[]
 }
 
-/** Everything that all matchers let through; a matcher without rules does not narrow them. */
+/** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
 export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Reach {
   const scopes = matchers.map(each => kindScopes(each.rules, cluster.served.resources))
   const namespacedKinds = scopes.every(each => each.namespaced)
@@ -150,7 +149,7 @@ interface KindScopes {
   readonly cluster: boolean
 }
 
-/** Which scopes rules can concern. A kind that is not served may be of either. */
+/** Returns the scopes that the rules can match. An unserved kind may have either scope. */
 function kindScopes(rules: readonly Rule[], served: readonly ResourceInfo[]): KindScopes {
   if (rules.length === 0) return { namespaced: true, cluster: true }
   const scopes = rules.map(rule => scopesOfRule(rule, served))

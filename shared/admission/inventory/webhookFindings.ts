@@ -15,13 +15,12 @@ import { isNotInDump } from '#shared/errors/index.ts'
 import type { CallPath, ServicePath } from './callPath.ts'
 import { actsOn, requestLimitSeconds, type SlowChain } from './chains.ts'
 
-/** Who is called: a webhook, or another that is called in the same way. */
+/** An admission webhook, or another backend that the API server calls the same way. */
 export interface Callee extends Pick<Webhook, 'client' | 'caInjector' | 'failurePolicy' | 'reviewVersions'> {
-  /** What follows from a call that cannot succeed, where that is not for failurePolicy to say. */
+  /** Describes the effect of a failed call, for backends without a failurePolicy. */
   readonly consequence?: string
 }
 
-/** What follows from a call that cannot succeed. */
 function whenCallsFail(webhook: Callee): string {
   if (webhook.consequence !== undefined) return webhook.consequence
   return webhook.failurePolicy.value === 'Ignore'
@@ -35,7 +34,7 @@ function failing(webhook: Callee, id: FindingId, label: string, what: string): E
   return { ...finding, failure: finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase()) }
 }
 
-/** Problems on the way to the webhook. */
+/** Checks the webhook's Service and endpoints. */
 export function problemsOfPath(webhook: Callee, path: CallPath): readonly EntryFinding[] {
   if (webhook.client.type === 'neither') {
     return [failing(webhook, 'no-target', 'no Service or URL', 'clientConfig has neither service nor url.')]
@@ -92,9 +91,8 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
 }
 
 /**
- * Problems of the trust roots.
- * @param now milliseconds since the epoch
- * @param canBeFilled true for a manifest of a dump: what it leaves out may be there in the cluster
+ * @param now Milliseconds since the epoch.
+ * @param canBeInjectedLater True for a manifest in a snapshot, whose bundle may be set in the cluster.
  */
 export function problemsOfBundle(
   webhook: Callee,
@@ -170,7 +168,7 @@ function missingBundle(webhook: Callee, canBeFilled: boolean): readonly EntryFin
       'The manifest has no caBundle. A controller may inject the CA bundle after the manifest is applied.'
     return [unchecked('CA not in snapshot', 'CA bundle is unknown', detail)]
   }
-  // A URL may well be served with a certificate of a public authority; a Service's name cannot.
+  // A URL can have a certificate from a public CA, but a Service name cannot.
   if (webhook.client.type !== 'service') return []
   const awaited =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
@@ -178,7 +176,7 @@ function missingBundle(webhook: Callee, canBeFilled: boolean): readonly EntryFin
   return [failing(webhook, 'ca-bundle-missing', 'no CA', what)]
 }
 
-/** Problems of the declaration itself. */
+/** Checks the webhook's rules, side effects and review versions. */
 export function problemsOfDeclaration(webhook: Webhook): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (webhook.rules.length === 0) {
@@ -199,7 +197,7 @@ export function problemsOfDeclaration(webhook: Webhook): readonly EntryFinding[]
   return [...problems, ...problemsOfVersions(webhook)]
 }
 
-/** @param reviews what the server sends, e.g. `AdmissionReview` */
+/** @param reviewKind The kind that the API server sends. */
 export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview'): readonly EntryFinding[] {
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
@@ -213,9 +211,8 @@ export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview')
 }
 
 /**
- * A webhook that must be asked before its own Pods may be created: without a ready endpoint
- * nothing can bring it back.
- * @param labelsOf labels of a namespace, `null` when they are not known
+ * Detects a webhook that must admit its own Pods, and so cannot recover if none is ready.
+ * @param getLabels Returns a namespace's labels, or null if they are unknown.
  */
 export function selfBlocking(
   webhook: Webhook,
@@ -260,7 +257,6 @@ export function selfBlocking(
   )
 }
 
-/** Timeouts of a chain that are written out as a sum. */
 const writtenOut = 20
 
 export function slowChainProblem(chain: SlowChain): EntryFinding {

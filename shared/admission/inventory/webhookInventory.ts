@@ -38,7 +38,7 @@ import {
   slowChainProblem,
 } from './webhookFindings.ts'
 
-/** A value with its meaning, as a chip shows it. */
+/** A status label for display in a chip. */
 export interface Verdict {
   readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
   readonly label: string
@@ -46,14 +46,14 @@ export interface Verdict {
 
 export interface WebhookEntry {
   readonly id: string
-  /** The configuration that holds it. */
+  /** The webhook configuration. */
   readonly ref: ObjectRef
   readonly webhook: Webhook
-  /** Position in the calling order of its phase, from 1. */
+  /** The 1-based call order within the webhook's phase. */
   readonly position: number
   readonly actsOn: string
   readonly where: string
-  /** Served resources that wildcards of its rules stand for; empty without wildcards. */
+  /** The served resources that the rules' wildcards expand to. */
   readonly covers: readonly string[]
   readonly reach: Reach
   readonly bundle: CertificateBundle | null
@@ -69,7 +69,7 @@ export interface WebhookInventory {
   /** In calling order, mutating first. */
   readonly webhooks: readonly WebhookEntry[]
   readonly configurations: number
-  /** Namespaces of today, sorted; `null` when they may not be read. */
+  /** Existing namespaces, sorted. Null if they cannot be read. */
   readonly namespaces: readonly string[] | null
 }
 
@@ -83,7 +83,7 @@ export interface WebhookSnapshot extends ServiceSources {
   readonly now: number
 }
 
-/** Every webhook in calling order, with where its calls go and what is wrong. Pure; never throws. */
+/** Lists all webhooks in call order, with their endpoints and problems. Never throws. */
 export function webhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
   return runSteps(webhookSteps(snapshot))
 }
@@ -98,7 +98,7 @@ export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory
   const chains = slowChains(ordered, [...labels.values()])
   yield
   const firstValidating = ordered.filter(each => each.phase === 'mutating').length
-  // Webhooks of one chain share what is said of it.
+  // Webhooks in the same chain share one finding.
   const slow = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))
   const webhooks = yield* mapSteps(ordered, (webhook, at) => {
     const chain = chains.get(webhook)
@@ -166,13 +166,13 @@ function webhookEntry(
   }
 }
 
-// A call that fails and is ignored, or never made, refuses nothing: its chip says no more than its problem.
+// Downgrades an error to a warning if no problem has high severity, as with failurePolicy Ignore.
 function asGrave(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
   const isGrave = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'high')
   return isGrave ? verdict : { ...verdict, meaning: 'warning' }
 }
 
-// What no request reaches breaks nothing today.
+// A webhook that matches no requests cannot cause a high-severity problem.
 function harmless(problem: EntryFinding): EntryFinding {
   return problem.severity === 'high' ? { ...problem, severity: 'medium' } : problem
 }

@@ -9,9 +9,8 @@ interface Selectors {
 }
 
 /**
- * Puts selectors and rules together: each of them alone can say no, and what a selector cannot tell only
- * counts where nothing else says no. Rules are decided first here, which has the same outcome and asks for
- * less.
+ * Combines a rule match with the selectors. A mismatch takes precedence over an unknown result. Unlike
+ * upstream, rules are checked first, which gives the same result with fewer reads.
  */
 export function decide(
   match: Match,

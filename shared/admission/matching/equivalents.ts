@@ -18,17 +18,17 @@ interface Equivalent {
   readonly kind: GroupVersionKind
 }
 
-/** What the server holds the resource of a request to be the same as. */
+/** Resources that the API server treats as equivalent to the requested one. */
 export interface Equivalents {
   readonly others: readonly Equivalent[]
-  /** Why there may be more; empty where these are all. */
+  /** Empty if the list is complete. */
   readonly why: string
 }
 
-/** Resources of different groups that are stored as one. */
+/** Resources in different groups that share storage. */
 const storedTogether: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
 
-/** Kind that a subresource of a resource takes; the resource's own for an empty one, null for none. */
+/** Returns the resource's own kind if `subresource` is empty, or null if it does not exist. */
 export function kindOfSubresource(info: ResourceInfo, subresource: string): GroupVersionKind | null {
   const own = { group: info.group, version: info.version, kind: info.kind }
   if (subresource === '') return own
@@ -37,8 +37,8 @@ export function kindOfSubresource(info: ResourceInfo, subresource: string): Grou
 }
 
 /**
- * Other versions of a request's resource: of built-in kinds those that are served, and groups that are stored
- * as one; of custom resources every version of the definition, served or not.
+ * Finds other versions of the requested resource. For built-in kinds, these are the served versions and
+ * groups that share storage. For custom resources, they are all CRD versions, served or not.
  */
 export function equivalentsOf(request: TraceRequest, world: World): Equivalents {
   const { resource, subresource } = request

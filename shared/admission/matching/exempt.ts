@@ -6,11 +6,11 @@ const configurationKinds = new Set([
 ])
 const mutatingPolicyKinds = new Set(['MutatingAdmissionPolicy', 'MutatingAdmissionPolicyBinding'])
 
-/** First minor that has mutating policies, and therefore keeps webhooks from them. */
+/** The minor version that added mutating policies and exempted them from webhooks. */
 const mutatingPoliciesSince = 32
 
 /**
- * Why no webhook sees a request; null where webhooks do. Source: apiserver,
+ * Returns why the request is exempt from webhooks, or null. Source: apiserver,
  * admission/plugin/webhook/predicates/rules.
  */
 export function exemptFromWebhooks({ kind }: TraceRequest, minor: number): string | null {
@@ -36,7 +36,7 @@ const reviewResources = new Set([
 ])
 
 /**
- * Why no policy sees a request; null where policies do. They do see webhook configurations. Source:
+ * Returns why the request is exempt from policies, or null. Webhook configurations are not exempt. Source:
  * apiserver, admission/plugin/policy/generic, and kubernetes, pkg/kubeapiserver/admission/exclusion.
  */
 export function exemptFromPolicies({ resource }: TraceRequest): string | null {

@@ -4,10 +4,10 @@ import { fieldsOf, gapOf, itemsOf, type KubeObject } from '#shared/kube/index.ts
 export type NamespaceFound =
   | { readonly type: 'found'; readonly namespace: KubeObject }
   | { readonly type: 'missing'; readonly status: TraceStatus }
-  /** Being read, or not readable. */
+  /** Still loading, or unreadable. */
   | { readonly type: 'unknown'; readonly reason: string }
 
-/** The Namespace of a name, with the server's answer where there is none. */
+/** A missing Namespace is reported with the API server's 404 status. */
 export function namespaceOf(name: string, world: World): NamespaceFound {
   const known = world.objects({ group: '', version: 'v1', kind: 'Namespace', namespace: '', name })
   const namespace = itemsOf(known).find(item => fieldsOf(item.metadata).name === name)

@@ -6,10 +6,10 @@ import type { Match } from './result.ts'
 import { matchRules } from './rule.ts'
 import { matchOf } from './webhook.ts'
 
-/** Operations for which mutating policies are asked. Source: apiserver, policy/mutating/plugin.go. */
+/** Operations that mutating policies handle. Source: apiserver, policy/mutating/plugin.go. */
 const mutatingOperations: readonly string[] = ['CREATE', 'UPDATE', 'CONNECT']
 
-/** Whether a policy's definition takes a request, match conditions aside. */
+/** Matches a request against a policy's constraints. Does not evaluate match conditions. */
 export function matchPolicy(policy: Policy, request: TraceRequest, world: World): Match {
   const exempt = exemptFromPolicies(request)
   if (exempt !== null) return { type: 'notMatched', field: '', reason: exempt }
@@ -22,7 +22,7 @@ export function matchPolicy(policy: Policy, request: TraceRequest, world: World)
   return matchResources(policy.match, request, world)
 }
 
-/** Whether a binding narrows a policy to a request; without `matchResources` it takes all. */
+/** A binding without `matchResources` matches every request. */
 export function matchBinding(binding: Binding, request: TraceRequest, world: World): Match {
   if (binding.match === null) return everything(request)
   return matchResources(binding.match, request, world)

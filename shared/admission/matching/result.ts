@@ -2,18 +2,17 @@ import type { TraceStatus } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import type { GroupVersionKind } from '#shared/kube/index.ts'
 
-/** Why a request is not taken. */
 export interface NotMatched {
   readonly type: 'notMatched'
-  /** One sentence that names the deciding field. */
+  /** User-facing explanation of the mismatch. */
   readonly reason: string
-  /** The deciding field, e.g. `rules[0].resources`. */
+  /** The field that did not match, such as `rules[0].resources`. */
   readonly field: string
-  /** True where other content of the object could have made it match. */
+  /** True if the request could match with different object content. */
   readonly dependsOnContent?: boolean
 }
 
-/** The selectors cannot be evaluated, which ends the request (webhooks) or is a configuration error (policies). */
+/** A selector failed to evaluate. Fails the request for webhooks; a config error for policies. */
 export interface MatchError {
   readonly type: 'error'
   readonly status: TraceStatus
@@ -24,24 +23,23 @@ export interface MatchError {
 export type Match =
   | {
       readonly type: 'matched'
-      /** What the object is handed over as. */
+      /** The resource and kind that the webhook or policy receives. */
       readonly resource: GroupVersionResource
       readonly kind: GroupVersionKind
-      /** True where another version than that of the request was matched. */
+      /** True if the rule matched an equivalent version instead of the requested one. */
       readonly isEquivalent: boolean
-      /** True where other content of the object could have made it not match. */
+      /** True if the request could stop matching with different object content. */
       readonly dependsOnContent: boolean
-      /** What it was matched by, in one sentence. */
+      /** User-facing explanation of the match. */
       readonly reason: string
-      /** The rule, e.g. `rules[0]`; empty where there is none. */
+      /** The matching rule, such as `rules[0]`, or empty if there is none. */
       readonly field: string
     }
   | NotMatched
-  /** It depends on what is not known. */
+  /** The result depends on unavailable data. */
   | { readonly type: 'unknown'; readonly reason: string; readonly field: string }
   | MatchError
 
-/** Whether a selector lets a request pass. */
 export type Passing =
   | { readonly type: 'passes'; readonly dependsOnContent: boolean }
   | NotMatched

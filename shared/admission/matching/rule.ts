@@ -18,14 +18,14 @@ export type RuleMatch =
 
 export interface RuleSet {
   readonly rules: readonly Rule[]
-  /** Name of the list of rules. */
+  /** The field that contains the rules, such as `resourceRules`. */
   readonly field: string
   readonly matchPolicy: string
 }
 
 /**
- * The rule that takes a request: the first that matches it as it was made, else, under `Equivalent`, the first
- * that matches another version of the same resource, in the order in which the server registers them.
+ * Finds the first rule that matches the request exactly. With `Equivalent`, falls back to the first rule that
+ * matches another version, in the API server's registration order.
  */
 export function matchRules(
   { rules, field, matchPolicy }: RuleSet,
@@ -50,7 +50,7 @@ export function matchRules(
     : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${why}.` }
 }
 
-// Only events are stored as one with a resource of another group.
+// Events are the only resource with an equivalent in another group.
 function couldBeEquivalent(rule: Rule, shape: RequestShape, request: TraceRequest): boolean {
   const groups = request.resource.resource === 'events' ? ['', 'events.k8s.io'] : [shape.group]
   return groups.some(group => ruleMatches(rule, { ...shape, group, version: '' })) && isNamed(rule, request)
@@ -64,7 +64,7 @@ function isNamed(rule: Rule, { name }: TraceRequest): boolean {
   return rule.resourceNames.length === 0 || rule.resourceNames.includes(name)
 }
 
-/** The part of the rule that comes nearest that does not fit. */
+/** Reports the first mismatched field of the rule that is closest to matching. */
 function whyNot(rules: readonly Rule[], field: string, request: TraceRequest): NotMatched {
   let nearest: { readonly depth: number; readonly index: number } | null = null
   for (const [index, rule] of rules.entries()) {
@@ -97,7 +97,7 @@ const covers = (values: readonly string[], value: string): boolean =>
 const target = ({ resource, subresource }: TraceRequest): string =>
   subresource === '' ? resource.resource : `${resource.resource}/${subresource}`
 
-/** Parts of a rule, the first to be looked at first. */
+/** In evaluation order. */
 const parts: readonly Part[] = [
   {
     name: 'apiGroups',

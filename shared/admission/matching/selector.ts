@@ -16,7 +16,7 @@ import { selectorError } from './selectorError.ts'
 const passes: Passing = { type: 'passes', dependsOnContent: false }
 const passesByContent: Passing = { type: 'passes', dependsOnContent: true }
 
-/** Labels of an object, read without trust. */
+/** Returns the object's labels, ignoring malformed values. */
 function labelsOf(object: JsonObject | null): Labels {
   const labels: Record<string, string> = Object.create(null)
   const { labels: own } = fieldsOf(fieldsOf(object).metadata)
@@ -33,8 +33,8 @@ function brokenSelector(selector: LabelSelector, field: string): MatchError | nu
 }
 
 /**
- * A request that is in no namespace passes any selector. One that creates or updates a Namespace is judged
- * by the new object's labels, every other by the Namespace that is stored. Source: apiserver,
+ * Cluster-scoped requests always match. A Namespace create or update is matched against the new labels, and
+ * other requests against the stored Namespace. Source: apiserver,
  * admission/plugin/webhook/predicates/namespace.
  */
 export function passesNamespaceSelector(
@@ -104,8 +104,8 @@ function judge(selector: LabelSelector, labels: Labels, { field, on, dependsOnCo
 }
 
 /**
- * The new or the old object has to match; what is no object with metadata never does, by no selector but the
- * empty one. Source: apiserver, admission/plugin/webhook/predicates/object.
+ * Matches if the new or old object does. Objects without metadata match only the empty selector. Source:
+ * apiserver, admission/plugin/webhook/predicates/object.
  */
 export function passesObjectSelector(selector: LabelSelector, request: TraceRequest): Passing {
   const field = 'objectSelector'
@@ -131,7 +131,7 @@ export function passesObjectSelector(selector: LabelSelector, request: TraceRequ
     type: 'notMatched',
     field,
     reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${on}.`,
-    // Nothing on the way changes the old object, of which a delete has no other.
+    // A delete has only the old object, which admission cannot mutate.
     ...(request.object === null ? {} : { dependsOnContent: true }),
   }
 }

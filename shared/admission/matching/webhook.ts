@@ -7,10 +7,9 @@ import type { Match } from './result.ts'
 import { matchRules, type RuleMatch } from './rule.ts'
 
 /**
- * Whether a webhook takes a request, match conditions aside. Source: apiserver,
+ * Matches a request against a webhook. Does not evaluate match conditions. Source: apiserver,
  * admission/plugin/webhook/generic.
- *
- * @param request with the object as earlier webhooks left it
+ * @param request Includes mutations from earlier webhooks.
  */
 export function matchWebhook(webhook: Webhook, request: TraceRequest, world: World): Match {
   const exempt = exemptFromWebhooks(request, world.minor)
@@ -20,7 +19,6 @@ export function matchWebhook(webhook: Webhook, request: TraceRequest, world: Wor
   return decide(matchOf(ruled, 'rules'), webhook, request, world)
 }
 
-/** A match by a rule alone. */
 export function matchOf(ruled: RuleMatch, list: string): Match {
   if (ruled.type !== 'matched') return ruled
   const { index, resource, kind, isEquivalent } = ruled

@@ -1,7 +1,4 @@
-/**
- * Words of a CEL expression, for highlighting and for simple questions about an expression.
- * It splits any text without loss and never fails; it is no parser.
- */
+/** A lossless CEL tokenizer for highlighting and simple heuristics. It accepts any input. */
 type TokenType =
   | 'root' // object, oldObject, request, params, …
   | 'call'
@@ -85,8 +82,8 @@ function nameType(text: string, isMember: boolean, isCall: boolean): TokenType {
 }
 
 /**
- * True when an expression reads a field of `object` and nothing in it asks whether there is an
- * object: on DELETE `object` is null and such an expression fails.
+ * Returns true if an expression reads a field of `object` without a null check. Such an expression fails on
+ * DELETE, where `object` is null.
  */
 export function readsObjectUnguarded(expression: string): boolean {
   const words = celTokens(expression).filter(token => token.type !== 'space' && token.type !== 'comment')

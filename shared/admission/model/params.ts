@@ -11,11 +11,11 @@ import {
 import type { Binding, ParamKind, Policy } from './policies.ts'
 import { type LabelSelector, selectorQuery } from './selectors.ts'
 
-/** Where the parameters of a binding are to be looked for. */
+/** Where to find a binding's parameter objects. */
 export interface ParamLookup {
   readonly type: 'lookup'
   readonly resource: ResourceInfo
-  /** Empty: cluster-scoped, or the namespace of each request (`perNamespace`). */
+  /** Empty if the kind is cluster-scoped or `perNamespace` is set. */
   readonly namespace: string
   readonly perNamespace: boolean
   /** Empty when the reference is by selector. */
@@ -24,18 +24,18 @@ export interface ParamLookup {
 }
 
 export type ParamQuery =
-  /** The policy takes no parameters and the binding gives none. */
+  /** Neither paramKind nor paramRef is set. */
   | { readonly type: 'none' }
-  /** A reference without paramKind in the policy: the server ignores it. */
+  /** paramRef without paramKind. The API server ignores it. */
   | { readonly type: 'ignored' }
-  /** paramKind without a reference: evaluated once, `params` is null. */
+  /** paramKind without paramRef. The policy is evaluated once with `params` set to null. */
   | { readonly type: 'null' }
   | { readonly type: 'kindNotServed'; readonly kind: ParamKind }
-  /** The server cannot work with the reference: a configuration error on every request. */
+  /** An invalid paramRef causes a configuration error on every request. */
   | { readonly type: 'invalid'; readonly reason: string }
   | ParamLookup
 
-/** Source of the rules: apiserver, policy/generic CollectParams. */
+/** Upstream: apiserver, policy/generic CollectParams. */
 export function paramQuery(policy: Policy, binding: Binding, served: readonly ResourceInfo[]): ParamQuery {
   const { paramKind } = policy
   const { paramRef } = binding
@@ -77,16 +77,13 @@ export type ParamResolution =
       readonly lookup: ParamLookup
       readonly found: readonly ObjectRef[]
       /**
-       * Reached namespaces of today without a parameter, where it is looked for in the namespace
-       * of the request. `null`: not such a reference, or the namespaces are not known.
+       * For per-namespace lookups, the matched namespaces that have no parameter object. Null for other
+       * lookups, or if the namespaces are unknown.
        */
       readonly missingIn: readonly string[] | null
     }
 
-/**
- * @param look what is there for a lookup
- * @param reached namespaces of today that the binding reaches; `null` when not known
- */
+/** @param matchedNamespaces Existing namespaces that the binding matches. Null if unknown. */
 export function resolveParams(
   query: ParamQuery,
   look: (lookup: ParamLookup) => Known,
@@ -114,8 +111,7 @@ export function resolveParams(
   }
 }
 
-// A name counts in exactly the namespace the reference gives: an object of the same name
-// elsewhere is another one.
+// An object with the same name in another namespace does not match.
 function inLookup(lookup: ParamLookup, name: string, namespace: string): boolean {
   if (lookup.name !== '' && name !== lookup.name) return false
   return lookup.perNamespace || namespace === lookup.namespace

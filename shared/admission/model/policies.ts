@@ -23,7 +23,7 @@ export interface MatchResources {
   readonly matchPolicy: Setting<string>
   readonly namespaceSelector: LabelSelector
   readonly objectSelector: LabelSelector
-  /** Empty in a binding: everything the policy matches. */
+  /** In a binding, empty means everything that the policy matches. */
   readonly rules: readonly Rule[]
   readonly excludeRules: readonly Rule[]
 }
@@ -56,7 +56,7 @@ interface Mutation {
   readonly expression: string
 }
 
-/** A Validating- or MutatingAdmissionPolicy, with the server's defaults filled in and marked. */
+/** A ValidatingAdmissionPolicy or MutatingAdmissionPolicy, with server defaults applied and flagged. */
 export interface Policy {
   readonly flavour: PolicyFlavour
   readonly name: string
@@ -78,10 +78,10 @@ export interface Policy {
 interface ParamRef {
   /** Empty when the reference is by selector. */
   readonly name: string
-  /** Empty: the namespace of each request, or a cluster-scoped parameter. */
+  /** Empty means the request's namespace, or a cluster-scoped parameter. */
   readonly namespace: string
   readonly selector: LabelSelector | null
-  /** `Deny` or `Allow`; empty when not set, which newer servers refuse and older ones take as `Allow`. */
+  /** `Deny`, `Allow`, or empty if unset. Newer servers require it; older ones default to `Allow`. */
   readonly notFoundAction: string
 }
 
@@ -91,7 +91,7 @@ export interface Binding {
   readonly apiVersion: string
   readonly policyName: string
   readonly paramRef: ParamRef | null
-  /** `null`: everything the policy matches. */
+  /** Null means everything that the policy matches. */
   readonly match: MatchResources | null
   /** Validating only: `Deny`, `Warn`, `Audit`. */
   readonly validationActions: readonly string[]
@@ -189,6 +189,6 @@ function readMutation(value: unknown): Mutation {
   const fields = fieldsOf(value)
   const patchType = stringOf(fields.patchType)
   const body = fieldsOf(patchType === 'JSONPatch' ? fields.jsonPatch : fields.applyConfiguration)
-  // The first drafts of the API had the expression beside the type.
+  // Early versions of the API had `expression` directly on the mutation.
   return { patchType, expression: stringOf(body.expression) || stringOf(fields.expression) }
 }

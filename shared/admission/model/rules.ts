@@ -9,18 +9,18 @@ export interface Rule {
   readonly apiVersions: readonly string[]
   /** `pods`, `pods/exec`, `pods/*`, `*`, `*` + `/scale`, `*` + `/*`. */
   readonly resources: readonly string[]
-  /** Empty: every name. Webhooks have none. */
+  /** Empty matches every name. Always empty for webhooks. */
   readonly resourceNames: readonly string[]
   /** `*`, `Namespaced`, `Cluster`. */
   readonly scope: string
 }
 export const operations: readonly Operation[] = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT']
 
-/** What a rule is compared with. */
+/** The request attributes that rules match against. */
 export interface RequestShape {
   readonly operation: string
   readonly group: string
-  /** Empty: any version, as matchPolicy Equivalent finds another one that is served. */
+  /** Empty matches any version, as with matchPolicy `Equivalent`. */
   readonly version: string
   readonly resource: string
   /** Empty for the resource itself. */
@@ -42,7 +42,7 @@ export function readRules(value: unknown): readonly Rule[] {
   })
 }
 
-/** Source of the rule: apiserver, admission/plugin/webhook/predicates/rules. Names are not compared. */
+/** Ignores resourceNames. Upstream: apiserver, admission/plugin/webhook/predicates/rules. */
 export function ruleMatches(rule: Rule, request: RequestShape): boolean {
   return (
     holds(rule.operations, request.operation) &&
@@ -73,7 +73,7 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
   return (main === '*' || main === resource) && (sub === subresource || (slash >= 0 && sub === '*'))
 }
 
-/** What a pattern with a wildcard stands for, in words; empty for a plain name. */
+/** Describes a wildcard pattern. Returns an empty string for a plain name. */
 export function patternInWords(pattern: string): string {
   if (pattern === '*/*') return 'all resources and subresources'
   if (pattern === '*') return 'all resources, no subresources'
@@ -85,7 +85,7 @@ export function patternInWords(pattern: string): string {
   return main === '*' ? `${sub} subresource of all resources` : ''
 }
 
-/** Served resources and subresources that a rule covers, e.g. `pods`, `pods/exec`; sorted, each once. */
+/** Returns the served resources and subresources that a rule matches, sorted and deduplicated. */
 export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonly string[] {
   const found = new Set<string>()
   for (const info of served) {

@@ -17,7 +17,7 @@ export interface LabelRequirement {
   readonly values: readonly string[]
 }
 
-/** A LabelSelector read. No requirement: selects everything. */
+/** A parsed label selector. With no requirements, it matches everything. */
 export interface LabelSelector {
   readonly requirements: readonly LabelRequirement[]
 }
@@ -87,7 +87,7 @@ export function describeRequirement({ key, operator, values }: LabelRequirement)
   return operator === 'DoesNotExist' ? `!${key}` : `${key} ${operator} ${listed}`.trimEnd()
 }
 
-/** The selector as a query parameter of the API; `null` when it is in error. */
+/** Formats the selector as a `labelSelector` query parameter. Null if it is invalid. */
 export function selectorQuery(selector: LabelSelector): string | null {
   if (!isValidSelector(selector)) return null
   const parts: string[] = []
@@ -101,7 +101,7 @@ export function selectorQuery(selector: LabelSelector): string | null {
   return parts.join(',')
 }
 
-/** The label that every namespace carries with its own name. */
+/** Set on every namespace to the namespace's name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
 /** For example `all namespaces except kube-system`, or `namespaces with team in (shop, payments)`. */

@@ -1,8 +1,8 @@
 import { numberOf } from '#shared/kube/index.ts'
 
 /**
- * A field with a default. `given` is false when the object does not hold it and the value is the
- * one the server would fill in; on a live object the server has done so and it counts as given.
+ * A field with a server-side default. `isExplicit` is false if the object omits the field. Live objects are
+ * already defaulted, so their fields count as explicit.
  */
 export interface Setting<T> {
   readonly value: T

@@ -2,7 +2,6 @@ import { forbidden as forbiddenStatus } from '#shared/apiserver/plugins/statuses
 import type { TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, type GroupVersionKind, type JsonObject, stringOf } from '#shared/kube/index.ts'
 
-/** A failure inside the server. */
 export const internalError = (message: string): TraceStatus => ({
   code: 500,
   reason: 'InternalError',
@@ -10,19 +9,19 @@ export const internalError = (message: string): TraceStatus => ({
   causes: [{ message }],
 })
 
-/** The server panics while it answers: the client finds its connection closed, and there is no status. */
+/** The API server panicked and closed the connection without a status. */
 export const connectionDropped = (why: string): TraceStatus => ({ code: 0, reason: '', message: why })
 
 export const badRequest = (message: string): TraceStatus => ({ code: 400, reason: 'BadRequest', message })
 
-/** A refusal that names the request's object; without its name where it is empty. */
+/** A 403 that uses the request's name, or no name if it is empty. */
 export function forbiddenNamed({ resource, name }: TraceRequest, why: string): TraceStatus {
   return forbiddenStatus(resource, name, why)
 }
 
 /**
- * A refusal of an admission plugin: named after the request, else after the object, which may only have the
- * beginning of a name. Source: apiserver, pkg/admission/errors.go.
+ * An admission plugin's 403. Falls back to the object's `name`, then its `generateName`. Source: apiserver,
+ * pkg/admission/errors.go.
  */
 export function forbidden(request: TraceRequest, object: JsonObject | null, why: string): TraceStatus {
   if (request.name !== '') return forbiddenNamed(request, why)
@@ -31,16 +30,16 @@ export function forbidden(request: TraceRequest, object: JsonObject | null, why:
   return forbiddenNamed({ ...request, name }, why)
 }
 
-/** Several errors as the server lists them; equal ones count once. */
+/** Joins errors in the API server's aggregate format, removing duplicates. */
 export function joined(messages: readonly string[]): string {
   const distinct = [...new Set(messages)]
   return distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`
 }
 
-/** `apps/v1, Kind=Deployment`; of the core group `/v1, Kind=Pod`. */
+/** Formats a kind as `apps/v1, Kind=Deployment`, or `/v1, Kind=Pod` for the core group. */
 export const kindText = (kind: GroupVersionKind): string => `${kind.group}/${kind.version}, Kind=${kind.kind}`
 
-/** JSON as Go writes a struct: its fields in order, and what could be markup escaped. */
+/** Serializes like a Go struct: fields keep their order and HTML characters are escaped. */
 export function structJson(value: unknown): string {
   const unicode = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
   return (JSON.stringify(value) ?? 'null').replace(/[<>&\u2028\u2029]/g, unicode)

@@ -7,9 +7,9 @@ export interface TypeWarning {
   readonly text: string
 }
 
-/** What the server's type checker says of a policy. It never influences admission. */
+/** The server's type-checking result for a policy. It does not affect admission. */
 export type TypeChecking =
-  /** No warning; `gaps` tells what was left out, empty when nothing was. */
+  /** No warnings. `gaps` describes anything that was not checked. */
   | { readonly state: 'checked'; readonly gaps: string }
   | { readonly state: 'warnings'; readonly warnings: readonly TypeWarning[]; readonly gaps: string }
   /** The result belongs to an earlier generation; it is not shown. */
@@ -19,7 +19,7 @@ export type TypeChecking =
 /** The checker stops once a rule yields this many kinds. */
 const checkedKinds = 10
 
-/** Source of the rules: kube-controller-manager, validatingadmissionpolicystatus. */
+/** Upstream: kube-controller-manager, validatingadmissionpolicystatus. */
 export function readTypeChecking(
   object: KubeObject,
   hasStatus: boolean,
@@ -56,7 +56,7 @@ function readWarnings(value: unknown): readonly TypeWarning[] {
 }
 
 interface Gaps {
-  /** True when no rule names a kind that the checker looks at. */
+  /** True if the checker skips every kind in the rules. */
   readonly everything: boolean
   readonly text: string
 }
@@ -82,25 +82,25 @@ function kindsOf(rule: Rule): number {
   return rule.apiGroups.length * rule.apiVersions.length * plain.length
 }
 
-/** One complaint of the type checker, with the place it points at. */
+/** One error from the type checker, with its position. */
 export interface TypeComplaint {
   readonly message: string
-  /** From 1, in the expression as written; 0 when the text names no place. */
+  /** 1-based position in the expression, or 0 if the message has none. */
   readonly line: number
   readonly column: number
-  /** Kinds it was found for, e.g. `apps/v1 Deployment`. */
+  /** The affected kinds, such as `apps/v1 Deployment`. */
   readonly kinds: readonly string[]
 }
 
 /**
- * Takes a warning's text apart: lines `group/version, Kind=K: ERROR: <input>:1:8: message`, each
- * followed by the expression with a mark under it. What has another form is kept as it is.
+ * Parses lines of the form `group/version, Kind=K: ERROR: <input>:1:8: message`. Unrecognized lines are
+ * returned unchanged as messages.
  */
 export function complaintsOf(warning: TypeWarning): readonly TypeComplaint[] {
   const found = new Map<string, TypeComplaint>()
   let kind = ''
   for (const line of warning.text.split('\n')) {
-    // Quotes of the expression and the mark under it.
+    // Skip the source snippet and caret lines.
     if (/^\s*\|/.test(line) || line.trim() === '') continue
     const place = /^(?:(.+?), Kind=([^:]+): )?ERROR: <input>:(\d+):(\d+): (.*)$/.exec(line.trim())
     if (place?.[2] !== undefined) kind = `${place[1]} ${place[2]}`

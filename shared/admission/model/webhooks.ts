@@ -37,7 +37,7 @@ export interface Webhook {
   readonly phase: WebhookPhase
   readonly configuration: string
   readonly apiVersion: string
-  /** True for what no server has taken yet: it says not when it was created. */
+  /** True if the object has no creationTimestamp, and so was never stored in a cluster. */
   readonly isManifest: boolean
   /** Position in the configuration's list. */
   readonly index: number
@@ -56,7 +56,7 @@ export interface Webhook {
   readonly client: ClientConfig
   /** Base64 as in the object; empty when there is none. */
   readonly caBundle: string
-  /** Another component is asked to fill in the bundle, by annotation; its name, else empty. */
+  /** The CA injector that the annotations request, or empty. */
   readonly caInjector: string
   readonly writers: readonly Writer[]
 }
@@ -69,8 +69,8 @@ interface Defaults {
   readonly reviewVersions: readonly string[]
 }
 
-// Source: api/admissionregistration/{v1,v1beta1}/types.go. sideEffects and
-// admissionReviewVersions have no default in v1: the server refuses an object without them.
+// Upstream: api/admissionregistration/{v1,v1beta1}/types.go. In v1, sideEffects and admissionReviewVersions
+// are required and have no default.
 const defaultsOf: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
   v1: {
     failurePolicy: 'Fail',
@@ -129,7 +129,7 @@ function readReviewVersions(value: unknown, defaults: Defaults): Setting<readonl
     : { value: defaults.reviewVersions, given: false }
 }
 
-/** A clientConfig, of webhooks and of conversions alike. */
+/** Parses the clientConfig of an admission or conversion webhook. */
 export function readClient(client: Fields): ClientConfig {
   const url = stringOf(client.url)
   if (!isMapping(client.service)) return url === '' ? { type: 'neither' } : { type: 'url', url }
@@ -154,7 +154,7 @@ export function serviceOf(webhook: Pick<Webhook, 'client'>): ServiceTarget | nul
   return webhook.client.type === 'service' || webhook.client.type === 'both' ? webhook.client.service : null
 }
 
-/** The address of the call, as the API server builds it. */
+/** Returns the URL that the API server calls. */
 export function callAddress(webhook: Pick<Webhook, 'client'>): string {
   const { client } = webhook
   if (client.type === 'url' || client.type === 'both') return client.url

@@ -1,13 +1,11 @@
 import { operations, type Rule } from './rules.ts'
 
-/** How many resources a line names before it counts the rest. */
 const namedResources = 3
 const anyOperation = 'any operation'
 const everything = 'everything'
 
 /**
- * Rules as one line: `create, update pods`, `everything`, `create pods, services +4`.
- * Rules of the same operations are told together.
+ * Summarizes rules on one line, grouped by operations: `create, update pods` or `create pods, services +4`.
  */
 export function rulesInWords(rules: readonly Rule[]): string {
   const byOperations = new Map<string, Set<string>>()
@@ -62,7 +60,7 @@ function thingsOf(rule: Rule): readonly string[] {
   })
 }
 
-/** One line of the rule matrix. */
+/** One row of the rule matrix. */
 export interface MatrixRow {
   readonly resource: string
   /** Groups, `core` for the core group. */
@@ -75,8 +73,8 @@ export interface MatrixRow {
 }
 
 /**
- * Rules as a table of resources against operations; equal resources are one line.
- * @param never operations that never match, as DELETE for mutating policies
+ * Builds a table of resources by operation, merging duplicate resources.
+ * @param excluded Operations that never match, such as DELETE for mutating policies.
  */
 export function ruleMatrix(rules: readonly Rule[], never: readonly string[] = []): readonly MatrixRow[] {
   const rows = new Map<string, MatrixRow>()

@@ -1,6 +1,6 @@
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 
-/** Who refused a request, or said something of it, as far as the text of the server tells. */
+/** The source of a denial or warning, as identified from the API server's message. */
 export interface Attribution {
   readonly phase: TraceStep['phase']
   readonly kind: string
@@ -20,7 +20,7 @@ export type Failure =
   | { readonly type: 'timeout' | 'helmPending' | 'helmFailed' }
 
 const webhook = (name: string): Attribution => ({
-  // Which of the two it is only the configuration tells.
+  // The message does not say whether the webhook is mutating or validating.
   phase: 'validatingWebhook',
   kind: 'webhook',
   name: '',
@@ -89,7 +89,7 @@ const denialPatterns: readonly MessagePattern[] = [
   [/^namespaces "[^"]+" not found$/, () => builtIn('NamespaceLifecycle')],
 ]
 
-/** The denial messages, and a mutating policy's configuration error, which `whoRefused` does not report. */
+/** Adds a mutating policy's configuration error, which `attributeDenial` does not report. */
 export const pastedPatterns: readonly MessagePattern[] = [
   ...denialPatterns,
   [/policy "([^"]+)" denied request/, ([policy = '']) => mutatingPolicy(policy)],
@@ -127,23 +127,22 @@ function firstMatch(patterns: readonly MessagePattern[], message: string): Attri
   return null
 }
 
-/** Who wrote a refusal; null where the text could be anybody's. */
+/** Returns null if the message does not identify its source. */
 export function whoRefused(message: string, code: number): Attribution | null {
   const who = firstMatch(denialPatterns, message)
   if (who !== null) return who
   if (code === 500 && message.includes('conversion webhook for ')) return builtIn('ConversionWebhook')
-  // What is left with this code is the validation of the object itself.
+  // Remaining errors with these codes come from object validation.
   const isObject =
     code === 422 || (code === 400 && /strict decoding|cannot be handled as|cannot unmarshal/.test(message))
   return isObject ? { phase: 'schema', kind: '', name: '' } : null
 }
 
-/** Which policy warned; null for a text of anybody else. */
+/** Returns null unless the warning comes from a policy or PodSecurity. */
 export function whoWarned(warning: string): Attribution | null {
   return firstMatch(warningPatterns, warning)
 }
 
-/** Whether a step is that of an attribution. */
 export function isBy(step: TraceStep, who: Attribution): boolean {
   if (who.webhook !== undefined)
     return (
@@ -156,7 +155,6 @@ export function isBy(step: TraceStep, who: Attribution): boolean {
   return who.binding === undefined || step.binding === undefined || step.binding === who.binding
 }
 
-/** Who a step is. */
 export function attributionOf({ phase, kind, name, webhook: hook, binding }: TraceStep): Attribution {
   return {
     phase,
@@ -167,7 +165,6 @@ export function attributionOf({ phase, kind, name, webhook: hook, binding }: Tra
   }
 }
 
-/** Who it is, in a sentence. */
 export function inWords({ phase, kind, name, webhook: hook, binding }: Attribution): string {
   if (hook !== undefined) return `webhook ${hook}`
   if (phase === 'authorization') return 'authorization'

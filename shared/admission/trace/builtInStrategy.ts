@@ -5,9 +5,9 @@ import { fieldsOf, type Json, type JsonObject, listOf, stringOf } from '#shared/
 import { qualityOfService } from '#shared/quantity/qualityOfService.ts'
 
 /**
- * What the strategy of a built-in kind leaves of a write before anything validating sees it: the status is
- * written by its subresource alone, which leaves the spec as it is. Source: kubernetes, pkg/registry, PrepareForCreate
- * and PrepareForUpdate of each kind.
+ * Applies a built-in kind's registry strategy, which runs before validation. Only the status subresource can
+ * write the status, and it cannot change the spec. Source: kubernetes, pkg/registry, PrepareForCreate and
+ * PrepareForUpdate.
  */
 export function prepareBuiltIn(object: JsonObject, request: TraceRequest, world: World): JsonObject {
   const { operation, oldObject, resource, subresource } = request
@@ -21,7 +21,7 @@ export function prepareBuiltIn(object: JsonObject, request: TraceRequest, world:
   return keeping(subresource === '' ? 'status' : 'spec', prepared, oldObject, request)
 }
 
-/** Whose status is as it is sent: the kubelet says how a node is when it registers. */
+/** Resources that keep the submitted status. For example, the kubelet sets it when it registers. */
 const keepsStatus: ReadonlySet<string> = new Set(['/nodes', 'networking.k8s.io/servicecidrs'])
 
 function hasStatus({ resource }: TraceRequest, { served }: World): boolean {
@@ -34,7 +34,6 @@ function hasStatus({ resource }: TraceRequest, { served }: World): boolean {
   return info?.subresources.some(({ name }) => name === 'status') ?? false
 }
 
-/** Phases that objects of the core group begin with. */
 const firstPhases: Readonly<Record<string, string>> = {
   pods: 'Pending',
   persistentvolumeclaims: 'Pending',
@@ -53,7 +52,7 @@ function withNewStatus(object: JsonObject, { resource, kind }: TraceRequest): Js
   return kind.kind === 'CustomResourceDefinition' ? withStoredVersion(fresh) : fresh
 }
 
-/** A definition begins with the version that it stores. Source: apiextensions, customresourcedefinition/strategy.go. */
+/** Initializes `status.storedVersions`. Source: apiextensions, customresourcedefinition/strategy.go. */
 function withStoredVersion(definition: JsonObject): JsonObject {
   const stored = listOf(fieldsOf(definition.spec).versions)
     .map(fieldsOf)
@@ -62,13 +61,10 @@ function withStoredVersion(definition: JsonObject): JsonObject {
   return { ...definition, status: { ...(fieldsOf(definition.status) as JsonObject), storedVersions: stored } }
 }
 
-/** An object of a kind as if nothing were said of it. */
+/** An object with only default values. */
 const empty = (kind: TraceRequest['kind']): JsonObject => withDefaults(kind, { kind: kind.kind }).object
 
-/**
- * What is made of objects; autoscalers of version 1 are those of version 2 meanwhile: what stands in
- * their annotations belongs to the spec and the status.
- */
+/** Transforms v1 HPAs as v2, because v1 stores parts of the spec and status in annotations. */
 function asVersion2(
   kind: TraceRequest['kind'],
   objects: readonly JsonObject[],
@@ -83,7 +79,7 @@ function asVersion2(
   return convertBuiltIn(made, kind) ?? made
 }
 
-/** The object with a part of the stored one. */
+/** Restores the spec or status from the stored object. */
 function keeping(
   part: 'spec' | 'status',
   object: JsonObject,
@@ -96,7 +92,7 @@ function keeping(
 
 const ownMetadata: readonly string[] = ['labels', 'annotations', 'finalizers', 'ownerReferences']
 
-/** What a write of the status leaves of the metadata, beside what no client writes: of most kinds nothing. */
+/** Metadata fields that a status write cannot change. Most resources have none. */
 const statusKeeps: ReadonlyMap<string, readonly string[]> = new Map([
   ['/pods', ['ownerReferences']],
   ['apps/deployments', ['labels']],
@@ -134,7 +130,7 @@ function withPart(part: 'spec' | 'status', object: JsonObject, old: JsonObject):
   return kept === undefined ? rest : { ...object, [part]: kept }
 }
 
-/** A Namespace gets a finalizer of the server’s and a label with its name; it keeps its finalizers. */
+/** Adds the name label and the `kubernetes` finalizer. An update keeps the stored finalizers. */
 function asNamespace(object: JsonObject, old: JsonObject | null): JsonObject {
   const spec = fieldsOf(object.spec) as JsonObject
   const metadata = fieldsOf(object.metadata) as JsonObject

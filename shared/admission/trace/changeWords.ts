@@ -4,10 +4,9 @@ import { type Change, changesOf, compare } from '#shared/diff/index.ts'
 import { formatPath, type JsonObject } from '#shared/kube/index.ts'
 import { counted } from '#shared/text/index.ts'
 
-/** Fields that a sentence names; the rest is counted. */
 const named = 3
 
-/** What a mutation did, in a sentence: `Adds metadata.labels.team. Changes spec.replicas.` */
+/** Summarizes a mutation, such as `Adds metadata.labels.team. Changes spec.replicas.` */
 export function changeWords(before: JsonObject, after: JsonObject): string {
   const changes = changesOf(compare(before, after)).filter(isDifference)
   if (changes.length === 0) return 'Changes the object.'
@@ -27,6 +26,6 @@ const verbs: Readonly<Record<Change['kind'], string>> = {
   moved: 'Reorders',
 }
 
-/** Whole numbers come in two types, which are equal by value. */
+/** A number and a bigint with the same value are equal. */
 const isDifference = (change: Change): boolean =>
   change.kind !== 'changed' || !sameJson(change.before, change.after)

@@ -1,4 +1,4 @@
-/** Helpers for the steps that stand for Kyverno's and Gatekeeper's rules. */
+/** Helpers for child steps, which represent Kyverno and Gatekeeper rules. */
 import { enginePolicyAddress } from '#shared/admission/engines/engineIds.ts'
 import type { PolicyOrigin, StepOutcome, TraceStep } from '#shared/apiserver/request/types.ts'
 

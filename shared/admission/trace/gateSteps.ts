@@ -3,12 +3,11 @@ import { authorize } from '#shared/apiserver/plugins/authorization.ts'
 import type { Gate, GateResult } from '#shared/apiserver/plugins/gate.ts'
 import type { Run } from './run.ts'
 
-/** Asks whether the user may make the request at all. */
 export function runAuthorization(run: Run): void {
   take(authorize(run.request, run.quietWorld), 'authorization', run, 0)
 }
 
-/** Runs built-in plugins in their order, until one ends the request. */
+/** Runs built-in plugins in order until one denies the request. */
 export function runGates(gates: readonly Gate[], run: Run, round: 0 | 1, isMutating = false): void {
   for (const gate of gates) {
     if (run.ended !== null) return

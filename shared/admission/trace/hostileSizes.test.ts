@@ -309,12 +309,12 @@ describe('names and texts that mean something to us', () => {
         matchConstraints: { resourceRules: [rule()], objectSelector: { matchLabels: labels } },
       }),
       binding('p', { paramRef: { name, namespace: name, parameterNotFoundAction: 'Allow' } }),
-      // Before the object is validated, which allows no such label.
+      // A mutating webhook runs before validation, which would reject these labels.
       webhooks('Mutating', name, { name, objectSelector: { matchLabels } }),
     ]
     const found = traced(name, objects, withData(own('y'), { labels, annotations: own('z') }))
     expect(found.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('called')
-    // Without the labels nothing that objects have by themselves counts as one.
+    // Inherited properties must not count as labels.
     const without = traced(name, objects, withData({}))
     expect(without.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('notMatched')
     const invalid = [webhooks('Mutating', name, { name, objectSelector: { matchLabels: labels } })]

@@ -13,15 +13,15 @@ export interface Invocation {
   readonly policy: CompiledPolicy
   readonly binding: Binding
   readonly param: Param
-  /** What the object is handed over as. */
+  /** The resource and kind that the policy receives. */
   readonly resource: GroupVersionResource
   readonly kind: GroupVersionKind
   readonly isEquivalent: boolean
-  /** True where other content of the object could have kept it from being matched. */
+  /** True if the request could stop matching with different object content. */
   readonly dependsOnContent: boolean
 }
 
-/** An error of the configuration, which the policy’s failure policy governs. */
+/** A configuration error, which is subject to the policy's `failurePolicy`. */
 export interface ConfigurationError {
   readonly policy: Policy
   /** Null for an error of the policy itself. */
@@ -30,7 +30,6 @@ export interface ConfigurationError {
   readonly dependsOnContent: boolean
 }
 
-/** One thing that matching a policy came to, in order. */
 export type Item =
   | { readonly type: 'step'; readonly step: TraceStep }
   | { readonly type: 'invocation'; readonly invocation: Invocation }
@@ -46,7 +45,6 @@ export const wordsOf: Readonly<Record<PolicyFlavour, Words>> = {
   validating: { phase: 'validatingPolicy', kind: 'ValidatingAdmissionPolicy' },
 }
 
-/** Step of a policy, to be filled in. */
 export function policyStep(
   policy: Policy,
   binding: Binding | null,
@@ -66,8 +64,8 @@ export function policyStep(
 }
 
 /**
- * Matches all policies of a flavour against the request as it is now, before any of them is evaluated: a change
- * of one cannot make another match. The server goes through them in no specified order; here by name.
+ * Matches all policies before evaluating any, so one policy's mutation cannot make another match. The API
+ * server's order is unspecified, so this sorts by name.
  */
 export function matchPolicies(flavour: PolicyFlavour, run: Run): readonly Item[] {
   const { kind } = wordsOf[flavour]
@@ -87,7 +85,7 @@ export function matchPolicies(flavour: PolicyFlavour, run: Run): readonly Item[]
     .flatMap(policy => matchOne(policy, { bindings: bindings.get(policy.policy.name) ?? [], missing }, run))
 }
 
-/** Why there may be bindings that are not known; null where all are. */
+/** Returns why the list of bindings may be incomplete, or null. */
 function missingOf(known: Known): string | null {
   if (known.state === 'loading') return 'the bindings are still loading'
   const gap = gapOf(known)
@@ -196,7 +194,7 @@ function configured(
   return { type: 'error', error: { policy, binding, message, dependsOnContent } }
 }
 
-/** The error as the server words it. */
+/** Formats the error as the API server does. */
 export function configurationText({ binding, message }: ConfigurationError): string {
   return `failed to configure ${binding === null ? 'policy' : 'binding'}: ${message}`
 }

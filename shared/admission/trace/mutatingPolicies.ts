@@ -45,7 +45,7 @@ interface Failure {
   readonly field: string
 }
 
-/** What became of a mutation that was applied. */
+/** Why a mutation's result was not accepted. */
 type Taken =
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'ended'; readonly status: TraceStatus }
@@ -57,7 +57,7 @@ interface Done {
   readonly isCertain: boolean
 }
 
-/** The object as one version of its kind: policies that match through the same one share it. */
+/** The object in one API version, shared by all policies that match that version. */
 interface View {
   object: JsonObject
   isChanged: boolean
@@ -65,10 +65,10 @@ interface View {
 
 class Pass {
   readonly #run: Run
-  /** As the pass found it: each version begins with it. */
+  /** The object at the start of the pass. Every version is converted from it. */
   readonly #start: JsonObject | null
   readonly #views = new Map<string, View>()
-  /** Of the last policy that ran mutations: what it left is what the server takes over. */
+  /** The version used by the last policy that ran mutations. The API server keeps this one. */
   #last: View | null = null
   readonly #passes: Passes
   readonly #round: 0 | 1
@@ -137,8 +137,8 @@ class Pass {
   }
 
   /**
-   * Only the object of the last policy is taken over, and only if a mutation of it or of another one through
-   * the same version succeeded: what was changed through other versions is lost.
+   * Keeps only the last policy's version of the object, and only if a mutation of that version succeeded.
+   * Changes made through other versions are lost.
    */
   #settle(): void {
     const run = this.#run
@@ -155,14 +155,13 @@ class Pass {
     this.#passes.isDue = true
   }
 
-  /** The object in the version of the request. */
   #asRequested(object: JsonObject): JsonObject {
     const { kind } = this.#run.request
     const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`
     return object.apiVersion === apiVersion ? object : { ...object, apiVersion }
   }
 
-  /** The object as a policy gets it, or why that is not known; null where there is none. */
+  /** Returns the converted object, the reason it cannot be converted, or null without an object. */
   #viewOf({ kind }: Invocation): View | string | null {
     const key = `${kind.group}/${kind.version}/${kind.kind}`
     const known = this.#views.get(key)
@@ -267,7 +266,7 @@ class Pass {
     })
   }
 
-  /** Runs the mutations in order, each on what the one before it left; one that fails stops none. */
+  /** Applies mutations in order. A failed mutation does not stop the later ones. */
   #mutate(
     invocation: Invocation,
     view: View | string | null,
@@ -305,7 +304,7 @@ class Pass {
     return { ...this.#summary(policy, binding.name, { before, view, failures, isCertain }), expressions }
   }
 
-  /** Takes over what a mutation made; what keeps it from being taken otherwise. */
+  /** Decodes and stores a mutation's result. Returns null on success. */
   #take(object: JsonObject, { kind, isEquivalent }: Invocation, view: View, patchType: string): Taken | null {
     const run = this.#run
     const { request } = run
@@ -356,7 +355,7 @@ class Pass {
     }
   }
 
-  /** Ends the request with the first error that counts; all of them are its causes. */
+  /** Denies the request with the first certain error, listing all errors as causes. */
   end(): void {
     const [first] = this.#errors
     if (first === undefined) return

@@ -13,7 +13,7 @@ import type { Run } from './run.ts'
 import { branchesOf, type Called, call, unknownResponse } from './webhookCall.ts'
 import { asOf, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
 
-/** One pass through the mutating webhooks, one after the other. Source: apiserver, webhook/mutating/dispatcher.go. */
+/** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
 export function runMutatingWebhooks(run: Run, passes: Passes, round: 0 | 1): void {
   const { webhooks } = passes
   if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.requireAll()
@@ -26,18 +26,17 @@ interface Pass {
   readonly run: Run
   readonly passes: Passes
   readonly round: 0 | 1
-  /** Among all mutating webhooks of the server. */
+  /** The webhook's index among all mutating webhooks. */
   readonly position: number
 }
 
 type Matched = Extract<Match, { type: 'matched' }>
 type Rest = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
-/** One webhook in one pass. */
 class Turn {
   readonly #hook: CompiledWebhook
   readonly #pass: Pass
-  /** What is told of every step of it. */
+  /** Fields shared by all of this webhook's steps. */
   #common: Partial<TraceStep> = {}
   #predicted: Called['predicted']
   #isCertain = true
@@ -97,7 +96,7 @@ class Turn {
       run.doubtContent(`${wordsOf(this.#hook)} may have changed the object`)
   }
 
-  /** True where it changed the object. */
+  /** Returns true if the webhook changed the object. */
   #call(match: Matched): boolean {
     const { run, round } = this.#pass
     const { webhook } = this.#hook
@@ -134,7 +133,7 @@ class Turn {
     this.#pass.run.end(status, wordsOf(this.#hook), certainty === 'predicted')
   }
 
-  /** A call error: it ends the request, or is noted and ignored. */
+  /** A call error denies the request unless `failurePolicy` is Ignore. */
   #failed(message: string, isAnswered: boolean): boolean {
     const { run, round, position } = this.#pass
     const { webhook } = this.#hook
@@ -194,7 +193,7 @@ class Turn {
       )
       return false
     }
-    // Handed over in another version, and decoded as such, it comes back as the one of the request.
+    // The webhook may have patched an equivalent version, so convert back to the requested one.
     const back = match.isEquivalent ? backFrom(decoded.object, run) : decoded.object
     if (back === null) {
       this.#tell({
@@ -243,7 +242,7 @@ class Turn {
   }
 }
 
-/** The object in the version of the request; null where that is not known. */
+/** Returns null if the conversion is unknown. */
 function backFrom(document: JsonObject, { request, world }: Run): JsonObject | null {
   const { kind } = request
   const known = kindOf(request, world)

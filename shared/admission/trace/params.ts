@@ -15,16 +15,15 @@ import {
   type ResourceInfo,
 } from '#shared/kube/index.ts'
 
-/** One parameter, and how it is called. */
 export interface Param {
-  /** Null where the policy has none, or its binding names none. */
+  /** Null if the policy has no `paramKind` or the binding has no `paramRef`. */
   readonly object: JsonObject | null
   /** `namespace/name` or the name; empty without one. */
   readonly name: string
 }
 
 export type ParamsFound =
-  /** None: the binding has nothing to evaluate with, and lets pass. */
+  /** An empty list means that the binding allows the request without evaluating the policy. */
   | { readonly type: 'params'; readonly params: readonly Param[] }
   /** A configuration error. */
   | { readonly type: 'error'; readonly message: string }
@@ -36,7 +35,7 @@ export type ParamKindFound =
   | { readonly type: 'error'; readonly message: string }
   | { readonly type: 'unknown'; readonly why: string }
 
-/** Looks up the kind of a policy's parameters. One that is not there is an error of the policy, not of its bindings. */
+/** Resolves `paramKind`. A missing kind is an error of the policy, not of its bindings. */
 export function paramKindOf({ paramKind }: Policy, world: World): ParamKindFound {
   if (paramKind === null) return { type: 'none' }
   const { resources, failedGroups, isPartial } = world.served
@@ -55,7 +54,7 @@ const kindWords = ({ apiVersion, kind }: ParamKind): string => `${kind} (${apiVe
 
 const onlyNull: ParamsFound = { type: 'params', params: [{ object: null, name: '' }] }
 
-/** The parameters that a binding is evaluated with, each on its own. Source: apiserver, policy/generic CollectParams. */
+/** The policy is evaluated once per parameter. Source: apiserver, policy/generic CollectParams. */
 export function paramsOf(
   kind: Exclude<ParamKindFound, { type: 'error' }>,
   { paramRef }: Binding,
@@ -120,7 +119,7 @@ function paramFrom(item: KubeObject, resource: ResourceInfo): Param {
 const byName = (one: Param, other: Param): number =>
   one.name < other.name ? -1 : one.name > other.name ? 1 : 0
 
-/** What is taken for granted of parameters of a built-in kind; null for others. */
+/** Returns the cache assumption for a built-in parameter kind, or null for other kinds. */
 export function paramAssumption(kind: ParamKindFound): string | null {
   if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
   return `The trace assumes that the API server’s cache of ${kind.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`

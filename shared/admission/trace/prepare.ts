@@ -7,9 +7,8 @@ import { managedFieldsError } from './received.ts'
 import type { Run } from './run.ts'
 
 /**
- * What the server does to an object between the mutating and the validating chain: a name for
- * `generateName`, and what its kind’s strategy decides. Source: apiserver, registry/rest/create.go
- * and update.go.
+ * Generates the name and applies the kind's strategy, between mutating and validating admission. Source:
+ * apiserver, registry/rest/create.go and update.go.
  */
 export function prepareObject(run: Run): void {
   const { request, object } = run
@@ -57,7 +56,7 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
   run.add({ ...common, outcome: 'mutated', reason, change: run.change(withMetadata(object, restored)) })
 }
 
-/** A custom resource loses what its kind does not have only when it is stored, behind the validating chain. */
+/** Prunes a custom resource on storage, which happens after validating admission. */
 export function storeObject(run: Run): void {
   const { request, object, world } = run
   if (run.ended !== null || object === null || !request.isObjectKnown) return
@@ -95,8 +94,8 @@ const keptPods =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
 
 /**
- * A Job that is deleted without saying what becomes of its pods: its storage warns before it asks admission. Source:
- * kubernetes, pkg/registry/batch/job/storage.
+ * Warns if a Job is deleted without a propagation policy. This happens before admission. Source: kubernetes,
+ * pkg/registry/batch/job/storage.
  */
 export function warnOfDelete(run: Run): void {
   const { operation, resource, subresource, options } = run.request

@@ -2,9 +2,8 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, type JsonObject, listOf, stringOf } from '#shared/kube/index.ts'
 
 /**
- * An object as the server takes it from a request before anything looks at it: what is in no namespace
- * names none, and a list of managers that cannot be read counts as none. Source: apiserver,
- * registry/rest/meta.go, and structured-merge in apimachinery, util/managedfields.
+ * Drops the namespace of a cluster-scoped object and undecodable `managedFields`, as the API server does
+ * before admission. Source: apiserver, registry/rest/meta.go, and apimachinery, util/managedfields.
  */
 export function received(object: JsonObject, { namespace, resource }: TraceRequest): JsonObject {
   const metadata = fieldsOf(object.metadata)

@@ -2,21 +2,17 @@ import type { Dependency, World } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '#shared/kube/index.ts'
 
-/** A world that writes down what was asked of it and is not there. */
+/** A cluster state that records which requested data was unavailable. */
 export interface RecordingWorld {
   readonly world: World
-  /** What was asked for and is not there yet; each once. */
+  /** Requested data that is still loading, without duplicates. */
   readonly wishes: () => readonly Dependency[]
-  /** What was asked for and may not be read; each once. */
+  /** Read errors, without duplicates. */
   readonly gaps: () => readonly AppErrorBody[]
-  /** Kinds that were asked for and are not current, with since when, in milliseconds since the epoch. */
+  /** Maps each stale kind to the time it became stale, in milliseconds since the epoch. */
   readonly stale: () => ReadonlyMap<string, number>
 }
 
-/**
- * Passes on what a world knows and remembers what it does not: `loading` and unanswered questions become
- * wishes, what cannot be read becomes a gap.
- */
 export function recordingWorld(known: World): RecordingWorld {
   const wishes = new Map<string, Dependency>()
   const gaps = new Map<string, AppErrorBody>()
@@ -61,7 +57,7 @@ export function recordingWorld(known: World): RecordingWorld {
   return { world, wishes: () => [...wishes.values()], gaps: () => [...gaps.values()], stale: () => stale }
 }
 
-/** What was asked for last is mostly asked for again, by one policy after another, and stays as it is meanwhile. */
+/** Recent lookups are cached because consecutive policies usually repeat them. */
 interface Answered {
   readonly wanted: WantedObjects
   readonly found: Known
@@ -75,7 +71,7 @@ const isSame = (one: WantedObjects, other: WantedObjects): boolean =>
   one.version === other.version &&
   one.group === other.group
 
-/** What is no object at all is left out, so that nobody else has to look. */
+/** Filters out non-object items so that callers do not have to. */
 function withoutOdd(found: Known): Known {
   if (found.state !== 'known' || found.items.every(isMapping)) return found
   return { ...found, items: found.items.filter(isMapping) }
@@ -83,7 +79,7 @@ function withoutOdd(found: Known): Known {
 
 const plainly = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)
 
-/** An object that was found is no gap, though others may be missing. */
+/** A partial list is not a gap if it contains the requested object. */
 function hasNamed(found: Known, name: string): boolean {
   return (
     name !== '' && found.state === 'known' && found.items.some(item => fieldsOf(item.metadata).name === name)

@@ -1,15 +1,15 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 
-/** A refusal that is predicted and still hangs on something before it of which nobody knows. */
+/** A predicted denial that an earlier, unknown mutation could prevent. */
 export interface OpenRefusal {
   readonly step: TraceStep
-  /** The values that decided, as they do not fit: `70 > 12`; null where they are more than two. */
+  /** The failed comparison, such as `70 > 12`. Null unless it is a simple comparison. */
   readonly values: string | null
-  /** Names of what may change the object before it gets there, in order. */
+  /** The webhooks and policies that may change the object first, in order. */
   readonly unless: readonly string[]
 }
 
-/** The first step that refuses the object as it is known, where something before may still change it. */
+/** Returns the first uncertain denial, if an earlier step may still change the object. */
 export function openRefusal({ verdict, steps }: Pick<Trace, 'verdict' | 'steps'>): OpenRefusal | null {
   if (verdict !== 'unknown') return null
   const at = steps.findIndex(isOpenDenial)

@@ -2,7 +2,7 @@ import { sameJson } from '#shared/apiserver/go/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
 /**
- * What of a mutating plugin is due in the second pass. Source: apiserver,
+ * Tracks which webhooks or policies must be reinvoked in the second pass. Source: apiserver,
  * webhook/mutating/reinvocationcontext.go and policy/mutating/reinvocationcontext.go.
  */
 export class Reinvocation {
@@ -10,13 +10,13 @@ export class Reinvocation {
   readonly #due = new Set<string>()
   #last: JsonObject | null = null
 
-  /** All that ran and may run again become due. */
+  /** Schedules everything invoked so far for reinvocation. */
   requireAll(): void {
     for (const key of this.#ran) this.#due.add(key)
     this.#ran.clear()
   }
 
-  /** It ran and may run again. */
+  /** Records an invocation that is eligible for reinvocation. */
   add(key: string): void {
     this.#ran.add(key)
   }
@@ -25,7 +25,7 @@ export class Reinvocation {
     return this.#due.has(key)
   }
 
-  /** Whether the object is another one than the plugin last left. */
+  /** Whether the object has changed since `setLastOutput`. */
   isChanged(object: JsonObject | null): boolean {
     return !sameJson(this.#last, object)
   }
@@ -35,11 +35,10 @@ export class Reinvocation {
   }
 }
 
-/** What the mutating chain keeps from the first pass for the second. */
+/** State that the mutating chain carries from the first pass to the second. */
 export interface Passes {
   readonly policies: Reinvocation
   readonly webhooks: Reinvocation
-  /** True once something was changed that makes the whole chain run again. */
   isDue: boolean
 }
 

@@ -17,16 +17,16 @@ import { Warnings } from './warnings.ts'
 
 interface Ended {
   readonly status: TraceStatus
-  /** What ended it, e.g. `ValidatingAdmissionPolicy limits`. */
+  /** The step that denied the request, such as `ValidatingAdmissionPolicy limits`. */
   readonly by: string
-  /** False where something could not be read, or was not yet, that could have made it end otherwise. */
+  /** False if unreadable or loading data could have changed the result. */
   readonly isWhole: boolean
 }
 
 export interface EngineSetup {
-  /** The world knows the real responses of the engines' webhooks, so nothing is predicted. */
+  /** The cluster state supplies the real responses of engine webhooks, so none are predicted. */
   readonly isAnswered?: boolean
-  /** The caller runs the Rego queries that have no answer, and traces again. */
+  /** The caller runs the Rego queries that have no result yet, then traces again. */
   readonly rego?: EngineOptions['rego']
   /** Policies from test files. Each of an engine's webhooks then runs all its rules of that phase. */
   readonly offline?: EngineState
@@ -38,13 +38,13 @@ export interface RunOptions {
   readonly isCancelled?: () => boolean
 }
 
-/** A request on its way: what it has become, what was seen, and whether it has ended. */
+/** The mutable state of one request as it passes through the admission chain. */
 export class Run {
   readonly compiled: CompiledPolicies
   readonly isCancelled: (() => boolean) | undefined
   readonly engines: EngineSetup
   readonly world: World
-  /** The same without gaps being noted: for whoever tells them himself. */
+  /** Like `cluster`, but does not record gaps. For callers that report gaps themselves. */
   readonly quietWorld: World
   readonly #request: TraceRequest
   readonly #recording: RecordingWorld
@@ -57,11 +57,11 @@ export class Run {
   readonly #objects: (JsonObject | null)[]
   #object: JsonObject | null
   #name: string
-  /** The request as it is now; null once the object or the name has changed. */
+  /** Cached value of `request`. Reset when the object or name changes. */
   #current: TraceRequest | null = null
   #ended: Ended | null = null
   #isUnsure = false
-  /** Something may have ended it before, and it may have gone on as well. */
+  /** Set if an uncertain step may have denied the request. */
   #mayHaveEnded = false
   #contentDoubt: string | null = null
   #waited = 0
@@ -80,7 +80,7 @@ export class Run {
     this.#name = request.name
   }
 
-  /** The request with the object as it is now. */
+  /** The request, including mutations so far. */
   get request(): TraceRequest {
     this.#current ??= { ...this.#request, name: this.#name, object: this.#object }
     return this.#current
@@ -94,7 +94,7 @@ export class Run {
     return this.#ended
   }
 
-  /** Why the object may be another one than it is here; null where it is not. */
+  /** Why the real object may differ from the traced one, or null. */
   get contentDoubt(): string | null {
     return this.#contentDoubt
   }
@@ -103,7 +103,7 @@ export class Run {
     this.#contentDoubt ??= why
   }
 
-  /** Seconds that webhooks whose answer is not known may have taken, one after another. */
+  /** The sum of the timeouts of webhooks whose response is unknown. */
   get waited(): number {
     return this.#waited
   }
@@ -123,23 +123,20 @@ export class Run {
     return this.#steps.some(test)
   }
 
-  /** Takes over an object on the way to a change, which is only told when it is done. */
+  /** Replaces the object without recording a change. */
   replace(object: JsonObject): void {
     this.#object = object
     this.#current = null
   }
 
-  /** Takes over a changed object; what to write into the step that changed it. */
+  /** Records a changed object and returns the value for the step's `change` field. */
   change(object: JsonObject): { readonly before: number; readonly after: number } {
     this.replace(object)
     this.#objects.push(object)
     return { before: this.#objects.length - 2, after: this.#objects.length - 1 }
   }
 
-  /**
-   * The first end that is certain counts: what only may end the request lets it go on as well.
-   * @param isCertain false where something that is not known could keep it from ending
-   */
+  /** Denies the request. The first certain denial wins, and tracing continues after uncertain ones. */
   end(status: TraceStatus, by: string, isCertain = true): void {
     if (this.#ended !== null) return
     if (isCertain) this.#ended = { status, by, isWhole: this.#isWhole() }
@@ -150,7 +147,7 @@ export class Run {
     this.#warnings.add(text)
   }
 
-  /** The first value of a key counts. */
+  /** The first value for a key wins. */
   annotate(key: string, value: string): void {
     if (!Object.hasOwn(this.#auditAnnotations, key)) this.#auditAnnotations[key] = value
   }
@@ -163,13 +160,13 @@ export class Run {
     this.#gaps.push(gap)
   }
 
-  /** Goes on under another name, which was made up for the object. */
+  /** Sets the name that was generated from `generateName`. */
   rename(name: string): void {
     this.#name = name
     this.#current = null
   }
 
-  /** What a step says that is not reached any more. */
+  /** The reason shown for steps after a denial. */
   notReached(): string {
     return `Not reached: the request was stopped by ${this.#ended?.by ?? 'an earlier step'}.`
   }
@@ -179,7 +176,7 @@ export class Run {
     if (stale.size > 0) this.assume(staleText(stale))
     return {
       verdict: this.#verdict(),
-      // What may have ended it before would have answered otherwise.
+      // An earlier, uncertain denial could have returned a different status.
       status: this.#mayHaveEnded ? null : (this.#ended?.status ?? null),
       steps: this.#steps,
       warnings: this.#warnings.sent,
@@ -213,10 +210,7 @@ function merged<Each>(values: readonly Each[]): readonly Each[] {
   return [...new Map(values.map(value => [JSON.stringify(value, plainly), value])).values()]
 }
 
-/**
- * Why something has no part in the request, and that this is not certain where it hangs on content that
- * something before may have changed.
- */
+/** Marks a mismatch as uncertain if it depends on content that an earlier step may have changed. */
 export function unlessChanged(
   reason: string,
   dependsOnContent: boolean,
@@ -227,7 +221,7 @@ export function unlessChanged(
   return { reason: `${sentence} The result could differ because ${contentDoubt}.`, certainty: 'unknown' }
 }
 
-/** What may follow from a webhook whose answer is not known. */
+/** A possible outcome of a webhook whose response is unknown. */
 export const branch = (when: string, then: string): Branch => ({ when, then })
 
 /** A denial by a policy or webhook. The API server reports the first one. */

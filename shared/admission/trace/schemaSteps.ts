@@ -21,7 +21,6 @@ import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { received } from './received.ts'
 import type { Run } from './run.ts'
 
-/** Whether a request carries an object that is decoded and validated by a schema. */
 function isWritten(run: Run): boolean {
   const { operation, object } = run.request
   return object !== null && (operation === 'CREATE' || operation === 'UPDATE')
@@ -32,20 +31,20 @@ function stepOf(run: Run, rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<
   return { phase: 'schema', kind: run.request.kind.kind, name: '', round: 0, certainty, ...rest }
 }
 
-/** How unknown fields are taken: what the request says, else the server’s default. */
+/** Defaults to Warn, as the API server does. */
 function fieldValidationOf(run: Run): FieldValidation {
   const given = stringOf(fieldsOf(run.request.options).fieldValidation)
   return given === 'Strict' || given === 'Ignore' ? given : 'Warn'
 }
 
-/** A version of a custom kind that is deprecated is warned of, whatever is done in it. */
+/** Every request for a deprecated CRD version gets a warning. */
 export function warnOfVersion(run: Run): void {
   if (run.ended !== null) return
   const known = kindOf(run.request, run.world)
   if (known.type === 'custom' && known.custom.deprecation !== null) run.warn(known.custom.deprecation)
 }
 
-/** Decodes what was sent: defaults are filled in, unknown fields are warned of or refused, all before admission. */
+/** Applies defaults and handles unknown fields, before admission. */
 export function decodeObject(run: Run): void {
   const { request, object: sent } = run
   if (run.ended !== null || sent === null || !isWritten(run) || !request.isObjectKnown) return
@@ -112,7 +111,7 @@ function decoded(object: JsonObject, run: Run): void {
   )
 }
 
-/** True where the problems end the request; those that do not become warnings. */
+/** Returns true if the problems deny the request. Otherwise they become warnings. */
 function refuse(problems: readonly FieldProblem[], run: Run): boolean {
   const { kind, name } = run.request
   const fieldValidation = fieldValidationOf(run)
@@ -145,7 +144,7 @@ const strictReason = (unknownFields: readonly string[]): string =>
 
 const nameOf = (run: Run): string => stringOf(fieldsOf(fieldsOf(run.object).metadata).name)
 
-/** Validates the object as the mutating chain left it, before anything validating is asked. */
+/** Validates the mutated object, before validating admission. */
 export function validateObject(run: Run): void {
   if (run.ended !== null || !isWritten(run)) return
   const { request, object } = run
@@ -251,7 +250,7 @@ function validateWithSchema(
 
 const registrationGroup = 'admissionregistration.k8s.io'
 
-/** Of kinds whose own rules are all known, which say more than a schema does. */
+/** Validates admission configurations and CRDs, which have dedicated validators. */
 function ownProblems(object: JsonObject, { request, world }: Run): readonly FieldProblem[] {
   const { group, kind } = request.kind
   const { minor } = world
@@ -263,7 +262,7 @@ function ownProblems(object: JsonObject, { request, world }: Run): readonly Fiel
   return []
 }
 
-/** A write of a subresource is warned of by other rules. */
+/** Subresource writes have different warning rules, so they are skipped. */
 function warnOfPods(object: JsonObject, run: Run): void {
   const { kind, oldObject, operation, subresource } = run.request
   if (subresource !== '') return
@@ -272,7 +271,7 @@ function warnOfPods(object: JsonObject, run: Run): void {
   for (const warning of podWarnings(written)) run.warn(warning)
 }
 
-/** From this release on configurations may also be files, whose names end so. */
+/** The minor version that added manifest-based configurations and reserved their name suffix. */
 const firstWithFiles = 36
 
 function warnOfName(object: JsonObject, run: Run): void {

@@ -3,17 +3,17 @@ import { callAddress, serviceOf, type Webhook } from '#shared/admission/model/we
 import type { World } from '#shared/apiserver/request/types.ts'
 import type { Known } from '#shared/kube/index.ts'
 
-/** Why a call cannot come through, whatever it is about. */
+/** A problem with a webhook's Service that makes every call fail. */
 export interface ServiceFault {
-  /** As the server words it. */
+  /** The API server's error message. */
   readonly message: string
-  /** What is taken for granted when a call is told to fail, a sentence. */
+  /** The assumption to show in the trace. */
   readonly assumption: string
 }
 
 /**
- * What keeps a webhook from being called: its Service is not there, lacks the port, or has nothing ready behind
- * it. Null where nothing does, or where it cannot be told. Source: apiserver, pkg/util/proxy.
+ * Detects a missing Service, a missing port or no ready endpoints. Returns null if the Service is healthy or
+ * its state is unknown. Source: apiserver, pkg/util/proxy.
  */
 export function serviceFault(
   webhook: Pick<Webhook, 'name' | 'client' | 'timeoutSeconds'>,
@@ -21,7 +21,7 @@ export function serviceFault(
 ): ServiceFault | null {
   const target = webhook.client.type === 'service' ? serviceOf(webhook) : null
   if (target === null) return null
-  // A kind that is not served is none of which there are no objects: nothing follows from it.
+  // Treat an unserved kind as unknown, not as empty.
   const read = (group: string, kind: string, namespace: string): Known => {
     const known = world.objects({ group, version: '', kind, namespace, name: '' })
     return known.state === 'notServed' ? { state: 'loading' } : known

@@ -1,10 +1,6 @@
-/** Kinds that are named in the sentence; of more their number is told. */
 const mostNamed = 4
 
-/**
- * That what a computation went by is not current, in a sentence.
- * @param stale kinds with since when, in milliseconds since the epoch
- */
+/** @param stale Maps each kind to the time it became stale, in milliseconds since the epoch. */
 export function staleText(stale: ReadonlyMap<string, number>): string {
   const kinds = [...stale.keys()].sort()
   const more = kinds.length - mostNamed
@@ -13,7 +9,7 @@ export function staleText(stale: ReadonlyMap<string, number>): string {
   return `Connection lost. Data for ${named} is from ${clockText(since)} and may be out of date.`
 }
 
-/** `2026-03-01 17:03:22 UTC`; of what is no time only that. */
+/** Formats a time such as `2026-03-01 17:03:22 UTC`. */
 function clockText(time: number): string {
   const date = new Date(time)
   if (Number.isNaN(date.getTime())) return 'an unknown time'

@@ -15,9 +15,9 @@ import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
 
 export interface TraceOptions {
-  /** Keeps what was compiled from one trace to the next. */
+  /** A compilation cache to share between traces. */
   readonly compiled?: CompiledPolicies
-  /** Asked now and then while an expression runs; true ends it with an error. */
+  /** Polled during evaluation. Returning true aborts the expression with an error. */
   readonly isCancelled?: () => boolean
   readonly engines?: EngineSetup
   /** Replaces the authorization step. */
@@ -25,9 +25,9 @@ export interface TraceOptions {
 }
 
 /**
- * Follows a request through the API server: authorization, decoding, the mutating chain once or twice,
- * validation by schema, the validating chain. Nothing is thrown on odd shapes; what is not known is told as
- * such, with what would have to be fetched in `wishes`.
+ * Simulates a request: authorization, decoding, mutating admission, schema validation and validating
+ * admission. Never throws on malformed objects. Data that is still needed is listed in the trace's
+ * `dependencies`.
  */
 export function traceRequest(request: TraceRequest, world: World, options: TraceOptions = {}): Trace {
   const { compiled = new CompiledPolicies(), authorize = runAuthorization } = options
@@ -55,7 +55,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   return finishWithOrigins(run)
 }
 
-// The server has no dry run of a connection, and says so before admission.
+// The API server rejects a dry-run CONNECT before admission.
 function refusesConnection(run: Run): boolean {
   const { operation, dryRun } = run.request
   if (operation !== 'CONNECT' || !dryRun || run.ended !== null) return false
@@ -75,7 +75,7 @@ function refusesConnection(run: Run): boolean {
   return true
 }
 
-/** The whole mutating chain runs once more, and never a third time, where something in it changed the object. */
+/** If a webhook or policy changes the object, the whole chain runs exactly once more. */
 function runMutatingChain(run: Run): void {
   const passes = newPasses()
   runGates(mutatingGates, run, 0, true)

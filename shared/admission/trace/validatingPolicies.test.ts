@@ -28,7 +28,7 @@ const validating = (validation: object | string, spec: object = {}): object => (
 const denied = (message: string): string =>
   `configmaps "a" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'p-b' denied request: ${message}`
 
-/** Outcome of one policy and binding: the verdict, and the status or warning. */
+/** Traces one policy and binding. Returns the verdict, status code, and message or warnings. */
 function outcome(
   spec: object,
   bound: object = {},

@@ -21,8 +21,8 @@ const codes: ReadonlyMap<string, number> = new Map([
 ])
 
 /**
- * Evaluates all validating policies. None keeps another from being evaluated; the request ends after all of
- * them. Source: apiserver, policy/validating/dispatcher.go.
+ * Evaluates every validating policy, even after one denies the request. Source: apiserver,
+ * policy/validating/dispatcher.go.
  */
 export function runValidatingPolicies(run: Run): void {
   const denials: Rejection[] = []
@@ -84,7 +84,6 @@ function configurationDenial(error: ConfigurationError, run: Run): Rejection | n
   return { status, by: byPolicy(policy), isCertain }
 }
 
-/** The server’s answer to a policy’s denial. */
 function statusOf(
   policy: Policy,
   binding: string | null,
@@ -122,7 +121,7 @@ function evaluateInvocation(
   return denials.map(status => ({ status, by: byPolicy(policy), isCertain: certainty === 'predicted' }))
 }
 
-/** Unknown where the object may have become another one and it would matter. */
+/** Unknown if the result depends on content that an earlier step may have changed. */
 function certaintyOf({ policy, dependsOnContent }: Invocation, run: Run): Certainty {
   if (run.contentDoubt === null) return 'predicted'
   const { variables, matchConditions, validations } = policy.expressions()
@@ -205,7 +204,6 @@ function judged(
   return { step: stepOf({ outcome: 'passed', reason: passedReason(policy) }), denials: [] }
 }
 
-/** A text that another sentence follows. */
 const sentenceOf = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
 function passedReason({ validations }: Policy): string {
@@ -219,7 +217,7 @@ interface OneDenial {
   readonly field: string
 }
 
-/** Carries out the binding’s actions; what denies is handed back. */
+/** Applies the binding's `validationActions` and returns the denials. */
 function denialsOf(
   policy: Policy,
   binding: string,
@@ -244,7 +242,7 @@ function denialsOf(
         )
     }
   }
-  // A failed annotation denies whatever the actions are.
+  // An audit annotation error denies the request regardless of `validationActions`.
   for (const each of policy.failurePolicy.value === 'Ignore' ? [] : annotations) {
     if (each.type !== 'failed') continue
     const { message, field } = each

@@ -8,8 +8,8 @@ import { asOf, type Selection, select, webhookStep, webhooksOf, wordsOf } from '
 type Chosen = Extract<Selection, { type: 'call' }>
 
 /**
- * Selects all validating webhooks before any is called, then calls them side by side. Which of several
- * failures is reported is not specified. Source: apiserver, webhook/validating/dispatcher.go.
+ * The API server selects all validating webhooks first, then calls them in parallel. Which of several
+ * failures it reports is unspecified. Source: apiserver, webhook/validating/dispatcher.go.
  */
 export function runValidatingWebhooks(run: Run): void {
   const hooks = webhooksOf('validating', run)

@@ -1,11 +1,10 @@
-/** Most characters of all warnings of an answer together, and of each once that is exceeded. */
+/** Once the total length exceeds the first limit, every warning is truncated to the second. */
 const mostInAll = 4096
 const mostOfEach = 256
 
 /**
- * Warnings of an answer, as its headers bring them: each once, none with a control character (an expression
- * that does not compile is told on several lines, of which nothing comes), and all cut short when they are too
- * much together. Source: apiserver, pkg/endpoints/filters/warning.go.
+ * Collects `Warning` headers like the API server. Drops duplicates and any warning with a control character,
+ * which includes multiline compile errors. Source: apiserver, pkg/endpoints/filters/warning.go.
  */
 export class Warnings {
   readonly #given: string[] = []

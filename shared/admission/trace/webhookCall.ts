@@ -15,8 +15,8 @@ import { branch, type Run } from './run.ts'
 import { serviceFault } from './serviceFault.ts'
 
 /**
- * What came of calling a webhook, before any patch of it is applied. `isAnswered` where the webhook was asked
- * with an object, and not told without.
+ * The result of a webhook call, before its patch is applied. `hasResponse` is false if the result was
+ * determined without sending the object.
  */
 export type Called = {
   /** For an engine's webhook: the fields that its policies give the step. */
@@ -33,7 +33,7 @@ export type Called = {
       readonly reason: string
       readonly isAnswered: boolean
     }
-  /** A call error, which the failure policy governs. */
+  /** A call error, which is subject to `failurePolicy`. */
   | { readonly type: 'failed'; readonly message: string; readonly isAnswered: boolean }
   | { readonly type: 'unknown'; readonly why: string }
 )
@@ -52,7 +52,7 @@ export function unknownResponse(
   return { reason: `${matchReason} ${why}`, matchReason }
 }
 
-/** Calls a webhook, or tells why it cannot be. Source: apiserver, admission/plugin/webhook/{mutating,validating}. */
+/** Simulates a webhook call. Source: apiserver, admission/plugin/webhook/{mutating,validating}. */
 export function call(
   webhook: Webhook,
   match: Extract<Match, { type: 'matched' }>,
@@ -133,7 +133,7 @@ function judge(webhook: Webhook, answer: WebhookAnswer, object: JsonObject | nul
   return { type: 'rejected', status, reason: status.message, isAnswered: true }
 }
 
-/** A call of which no answer is known: it fails where nothing is there to take it. */
+/** Without a known response, the call still fails if the webhook's Service is unavailable. */
 function unanswered(webhook: Webhook, run: Run, why: string): Called {
   const fault = serviceFault(webhook, run.quietWorld)
   if (fault === null) return { type: 'unknown', why }
@@ -141,7 +141,7 @@ function unanswered(webhook: Webhook, run: Run, why: string): Called {
   return { type: 'failed', message: callText(fault.message), isAnswered: false }
 }
 
-// An answer may come with the server’s own words for what was wrong.
+// Adds the API server's prefix, unless the message already has one.
 function callText(message: string): string {
   const isWhole = /^(failed to call webhook|received |could not |unsupported patch type|Webhook )/.test(
     message,
@@ -162,7 +162,7 @@ function rejection(name: string, { status = {} }: Extract<WebhookAnswer, { type:
   }
 }
 
-/** Seconds that a server gives a write. Source: apiserver, pkg/endpoints/handlers/rest.go, requestTimeoutUpperBound. */
+/** The timeout for writes. Source: apiserver, pkg/endpoints/handlers/rest.go, requestTimeoutUpperBound. */
 const requestSeconds = 34
 
 const late = branch(
@@ -170,7 +170,7 @@ const late = branch(
   `After ${requestSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
 )
 
-/** What follows from each answer that a webhook may give. */
+/** Lists the outcome of each possible webhook response. */
 export function branchesOf(
   { phase, name, failurePolicy, reinvocationPolicy, timeoutSeconds }: Webhook,
   run: Run,

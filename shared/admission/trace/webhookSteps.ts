@@ -36,7 +36,6 @@ export function webhooksOf(phase: WebhookPhase, run: Run): readonly CompiledWebh
 
 const nameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''
 
-/** Step of a webhook, to be filled in. */
 export function webhookStep(
   { webhook }: CompiledWebhook,
   rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>,
@@ -56,7 +55,6 @@ export function webhookStep(
   }
 }
 
-/** Describes a webhook to a person: `webhook a.example.com of configuration a`. */
 export const wordsOf = ({ webhook }: CompiledWebhook): string =>
   `webhook ${webhook.name} in ${webhook.configuration}`
 
@@ -68,11 +66,11 @@ export type Selection =
       readonly type: 'call'
       readonly match: Matched
       readonly expressions: readonly ExpressionTrace[]
-      /** False where the object may have become one that it does not take. */
+      /** False if an unknown earlier mutation could change whether the webhook matches. */
       readonly isCertain: boolean
     }
   | { readonly type: 'step'; readonly step: TraceStep }
-  /** Ends the request. */
+  /** Matching failed in a way that denies the request. */
   | {
       readonly type: 'ended'
       readonly step: TraceStep
@@ -80,7 +78,7 @@ export type Selection =
       readonly isCertain: boolean
     }
 
-/** Matches a webhook with its match conditions against the request as it is now. */
+/** Evaluates a webhook's rules, selectors and match conditions against the current request. */
 export function select(hook: CompiledWebhook, run: Run): Selection {
   const { webhook } = hook
   const match = matchWebhook(webhook, run.request, run.world)
@@ -138,7 +136,6 @@ function byConditions(
   const { webhook } = hook
   const { expressions } = conditions
   const sure = isCertain ? {} : ({ certainty: 'unknown' } as const)
-  // What is decided on content of which something before may have changed.
   const told = (reason: string) => unlessChanged(reason, !isCertain, run)
   const at = (index: number): string => `webhooks[${webhook.index}].matchConditions[${index}].expression`
   switch (conditions.type) {
@@ -176,7 +173,7 @@ function byConditions(
   }
 }
 
-/** What the object is handed over as, where that is another version. */
+/** Sets `matchedAs` if the webhook matched an equivalent version. */
 export function asOf({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
   const version = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
   return isEquivalent ? { matchedAs: `${version} ${resource.resource}` } : {}

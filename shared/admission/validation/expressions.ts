@@ -10,20 +10,19 @@ import type { Compiled } from '#shared/cel/index.ts'
 import { PolicyCompiler, usableMinor } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, listOf, qualifiedNameFaults, stringOf } from '#shared/kube/index.ts'
 
-/** How expressions are compiled that are written now: what an older server knows may be used, and no more. */
+/** New expressions may use only CEL features that the previous server release supports. */
 export interface Writing {
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   readonly minor: number
   readonly hasParams: boolean
   /** Whether the policy declares variables; `variables` is unknown otherwise. */
   readonly hasVariables?: boolean
-  /** Expressions that are stored already may use all that the server knows. */
+  /** Expressions that are already stored, which may use every feature of this server version. */
   readonly stored: ReadonlySet<string>
 }
 
 const mostConditions = 64
 
-/** A compiler for a new expression, or one that is stored as it is. */
 export const compilerOf = (
   { minor, hasParams, hasVariables = true, stored }: Writing,
   expression: string,
@@ -40,13 +39,13 @@ export function compiledProblems(
   field: string,
 ): readonly FieldProblem[] {
   if (compiled.issues.length === 0) return []
-  // What is an expression and cannot be made a program the server takes for a fault of its own.
+  // The API server reports program instantiation failures as internal errors.
   return compiled.message.startsWith('program instantiation failed')
     ? [internal(field, compiled.message)]
     : [invalid(field, expression, compiled.message)]
 }
 
-/** Faults of match conditions: their number, names and expressions, which know no variables. */
+/** Validates the count, names and expressions of match conditions, which cannot use `variables`. */
 export function conditionProblems(
   conditions: unknown,
   writing: Writing,

@@ -24,16 +24,14 @@ import { identifierFaults, isIdentifier } from './identifiers.ts'
 import { namedRuleProblems, oneOf } from './rules.ts'
 
 const mostAnnotations = 20
-/** Bytes of the expression of an annotation. */
 const longestAnnotation = 5 * 1024
 
-/** Faults of a policy that is written, as the server words them. */
 export function policyProblems(object: Fields, old: Fields | null, minor: number): readonly FieldProblem[] {
   const spec = fieldsOf(object.spec)
   const isMutating = object.kind === 'MutatingAdmissionPolicy'
   const hasParams = spec.paramKind !== undefined && spec.paramKind !== null
   const before = fieldsOf(old?.spec)
-  // Mutating policies know the word whether they declare any or not.
+  // Mutating policies can refer to `variables` even if they declare none.
   const hasVariables = isMutating || listOf(spec.variables).length > 0
   const writing: Writing = { minor, hasParams, hasVariables, stored: storedExpressions(before) }
   const isUnchanged =
@@ -52,7 +50,6 @@ export function policyProblems(object: Fields, old: Fields | null, minor: number
   ]
 }
 
-/** Faults of a binding that is written. */
 export function bindingProblems(object: Fields): readonly FieldProblem[] {
   const spec = fieldsOf(object.spec)
   const name = stringOf(spec.policyName)
@@ -69,7 +66,6 @@ export function bindingProblems(object: Fields): readonly FieldProblem[] {
   ]
 }
 
-/** Of a text that must be there. */
 function needed(value: unknown, known: readonly string[], field: string): readonly FieldProblem[] {
   return stringOf(value) === '' ? [required(field)] : oneOf(value, known, field)
 }
@@ -121,7 +117,7 @@ function constraintProblems(constraints: unknown, isMutating: boolean): readonly
   ]
 }
 
-/** Deletions are never mutated. */
+/** Mutating policies do not support DELETE. */
 function mutatingOperations(match: unknown, field: string): readonly FieldProblem[] {
   const known = ['*', 'CONNECT', 'CREATE', 'UPDATE']
   return listOf(fieldsOf(match).resourceRules)
@@ -133,7 +129,7 @@ function matchProblems(match: unknown, field: string): readonly FieldProblem[] {
   const { matchPolicy, namespaceSelector, objectSelector, resourceRules, excludeResourceRules } =
     fieldsOf(match)
   return [
-    // Absent ones have been filled in by the time that they are looked at.
+    // Defaults are applied before validation, so absent fields are not errors.
     ...oneOf(matchPolicy, ['Equivalent', 'Exact'], `${field}.matchPolicy`),
     ...selectorProblems(namespaceSelector, `${field}.namespaceSelector`),
     ...selectorProblems(objectSelector, `${field}.objectSelector`),
@@ -175,7 +171,7 @@ function actionProblems(actions: readonly string[]): readonly FieldProblem[] {
     : found
 }
 
-/** The expressions of a policy, which use the variables that were written before them. */
+/** Validates a policy's expressions. Each one can use the variables declared before it. */
 class Body {
   readonly #writing: Writing
   readonly #policy: string

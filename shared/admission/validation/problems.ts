@@ -4,8 +4,8 @@ import { configurationProblems } from './webhooks.ts'
 import type { Written } from './written.ts'
 
 /**
- * What is wrong with an object of admissionregistration.k8s.io, its defaults filled in; nothing for other
- * kinds. Source: kubernetes, pkg/apis/admissionregistration/validation.
+ * Validates a defaulted admissionregistration.k8s.io object. Other kinds have no errors. Source: kubernetes,
+ * pkg/apis/admissionregistration/validation.
  */
 export function registrationProblems(kind: string, { object, old, minor }: Written): readonly FieldProblem[] {
   switch (kind) {

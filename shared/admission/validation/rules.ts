@@ -10,13 +10,12 @@ import { type Fields, fieldsOf, listOf, pathSegmentFaults, stringOf, stringsOf }
 const operations: readonly string[] = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 const scopes: readonly string[] = ['*', 'Cluster', 'Namespaced']
 
-/** Faults of a text of which only some are known; an absent one is for the caller to judge. */
+/** Accepts an absent value. Callers check whether the field is required. */
 export function oneOf(value: unknown, known: readonly string[], field: string): readonly FieldProblem[] {
   if (value === undefined || value === null) return []
   return known.includes(stringOf(value)) ? [] : [notSupported(field, value, known)]
 }
 
-/** Faults of a rule of a webhook: operations, groups, versions, resources and scope. */
 export function ruleProblems(rule: Fields, field: string): readonly FieldProblem[] {
   const asked = stringsOf(rule.operations)
   const found: FieldProblem[] = []
@@ -39,7 +38,7 @@ export function ruleProblems(rule: Fields, field: string): readonly FieldProblem
   ]
 }
 
-/** A wildcard stands alone. */
+/** `*` cannot be combined with other values. */
 function aloneProblems(values: readonly string[], field: string, what: string): readonly FieldProblem[] {
   return values.length > 1 && values.includes('*')
     ? [invalid(field, values, `if '*' is present, must not specify other ${what}`)]
@@ -50,7 +49,7 @@ function resourceProblems(resources: readonly string[], field: string): readonly
   const found: FieldProblem[] = resources.length === 0 ? [required(field)] : []
   const ofAllParts = new Set<string>()
   const partsOfAll = new Set<string>()
-  // As the server keeps it: the last resource without a part decides.
+  // As upstream, only the last resource without a subresource sets this flag.
   let hasPlain = false
   for (const [at, resource] of resources.entries()) {
     const slash = resource.indexOf('/')
@@ -75,7 +74,7 @@ function resourceProblems(resources: readonly string[], field: string): readonly
   return found
 }
 
-/** Faults of the rules of a policy or binding, which may name objects. */
+/** Policy and binding rules can also have `resourceNames`. */
 export function namedRuleProblems(rules: unknown, field: string): readonly FieldProblem[] {
   return listOf(rules).flatMap((each, at) => {
     const rule = fieldsOf(each)

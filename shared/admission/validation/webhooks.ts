@@ -6,7 +6,7 @@ import { conditionProblems } from './expressions.ts'
 import { identifierFaults } from './identifiers.ts'
 import { oneOf, ruleProblems } from './rules.ts'
 
-/** What stored objects may keep and new ones may not have. */
+/** Updates skip the checks that the stored object already violates. */
 interface Leniency {
   readonly minor: number
   readonly checksConditions: boolean
@@ -20,7 +20,6 @@ const withoutEffects: readonly string[] = ['None', 'NoneOnDryRun']
 const allEffects: readonly string[] = ['None', 'NoneOnDryRun', 'Some', 'Unknown']
 const knownReviews: readonly string[] = ['v1', 'v1beta1']
 
-/** Faults of the webhooks of a configuration that is written, as the server words them. */
 export function configurationProblems(
   object: Fields,
   old: Fields | null,
@@ -89,7 +88,6 @@ function webhookProblems(hook: Fields, field: string, lenient: Leniency): readon
   ]
 }
 
-/** A name of at least three parts. */
 function nameProblems(name: string, field: string): readonly FieldProblem[] {
   if (name === '') return [required(field)]
   const faults = subdomainFaults(name)
@@ -127,7 +125,7 @@ function clientProblems({ url, service }: Fields, field: string): readonly Field
 
 const desired = '; desired format: https://host[/path]'
 
-/** Scheme, authority with user and host, query and fragment of a URL, split as RFC 3986 does in its appendix. */
+/** Captures scheme, userinfo, host, query and fragment. Based on RFC 3986, appendix B. */
 const partsOfUrl =
   /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s
 
@@ -146,7 +144,7 @@ function urlProblems(url: string, field: string): readonly FieldProblem[] {
 
 function serviceProblems({ name, namespace, path, port }: Fields, field: string): readonly FieldProblem[] {
   const isPortOff = typeof port === 'number' && (port < 1 || port > 65_535)
-  // The server names the two the wrong way round.
+  // The API server swaps `name` and `namespace` in these errors.
   return [
     ...(stringOf(namespace) === '' ? [required(`${field}.name`)] : []),
     ...(stringOf(name) === '' ? [required(`${field}.namespace`)] : []),

@@ -1,10 +1,9 @@
 import type { JsonObject } from '#shared/kube/index.ts'
 
-/** What is written, beside what is stored. */
 export interface Written {
   readonly object: JsonObject
-  /** Null for a new one. */
+  /** The stored object, or null for a create. */
   readonly old: JsonObject | null
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   readonly minor: number
 }

@@ -7,16 +7,16 @@ import { differenceOf, isGranularMap, itemsOf } from './walk.ts'
 
 interface Wish {
   readonly live: KubeObject
-  /** The whole object as it is to be. */
+  /** The complete desired object. */
   readonly wanted: KubeObject
   readonly manager: string
   readonly shape: Shape
 }
 
 /**
- * The least that a manager has to apply for an object to be as wanted: what differs, and what it applied before.
- * Null where no such apply does it: an apply removes nothing that another manager has too, and puts no item
- * between those that it does not name.
+ * Builds the minimal apply configuration that produces `desired`: the changes, plus the fields that the
+ * manager already owns. Returns null if apply cannot express the edit, because it cannot remove co-owned
+ * fields or insert between items that it omits.
  */
 export function configurationFor({ live, wanted, manager, shape }: Wish): KubeObject | null {
   const { added, modified } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
@@ -37,7 +37,7 @@ export function configurationFor({ live, wanted, manager, shape }: Wish): KubeOb
   return isEqual(withoutManagedFields(object), withoutManagedFields(wanted)) ? applied : null
 }
 
-/** Fields of other managers that are changed or removed when the object is put as it is wanted. */
+/** Finds other managers' fields that an update to `desired` would change or remove. */
 export function conflictsOfUpdate({ live, wanted, manager, shape }: Wish): readonly ApplyConflict[] {
   const { modified, removed } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
   const touched = modified.union(removed)
@@ -49,7 +49,7 @@ export function conflictsOfUpdate({ live, wanted, manager, shape }: Wish): reado
     .filter(({ managers }) => managers.length > 0)
 }
 
-/** The parts of a value that a set names, items in their order and with their keys. */
+/** Extracts the fields in `set`. List items keep their order and key fields. */
 function extracted(value: unknown, set: FieldSet, shape: Shape, keys: readonly string[] = []): unknown {
   const items = Array.isArray(value) ? itemsOf(value, shape) : null
   if (items !== null) {

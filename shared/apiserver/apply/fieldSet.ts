@@ -10,14 +10,14 @@ import {
 
 interface Node {
   readonly element: PathElement
-  /** The path to it is a member itself. */
+  /** Whether the path to this node is in the set. */
   readonly isMember: boolean
   readonly below: FieldSet
 }
 
 /**
- * A set of paths, as `fieldsV1` holds them. A path may be a member without those below it, and the other way
- * round. Sets do not change; operations give new ones.
+ * An immutable set of field paths, as in `fieldsV1`. Membership of a path is independent of its ancestors and
+ * descendants.
  */
 export class FieldSet {
   readonly nodes: ReadonlyMap<string, Node>
@@ -54,7 +54,6 @@ export class FieldSet {
     return new FieldSet(nodes)
   }
 
-  /** Members that the other set has too. */
   intersection(other: FieldSet): FieldSet {
     return this.#joined(
       other,
@@ -63,7 +62,6 @@ export class FieldSet {
     )
   }
 
-  /** Members that the other set has not. */
   difference(other: FieldSet): FieldSet {
     return this.#joined(
       other,
@@ -72,7 +70,7 @@ export class FieldSet {
     )
   }
 
-  /** Without the paths of the other set and all that lies below them. */
+  /** Removes the other set's paths and all their descendants. */
   withoutBelow(other: FieldSet): FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, node] of this.nodes) {
@@ -83,7 +81,7 @@ export class FieldSet {
     return new FieldSet(nodes)
   }
 
-  /** All members, a path before those below it. */
+  /** Returns all members, parents first. */
   paths(): readonly FieldPath[] {
     const found: FieldPath[] = []
     collect(this, [], found)
@@ -122,7 +120,6 @@ function collect(set: FieldSet, path: FieldPath, into: FieldPath[]): void {
   }
 }
 
-/** Puts a set together path by path. */
 export class FieldSetBuilder {
   readonly #nodes = new Map<string, { element: PathElement; isMember: boolean; below: FieldSetBuilder }>()
 
@@ -133,7 +130,7 @@ export class FieldSetBuilder {
     else node.below.add(rest)
   }
 
-  /** The node of an element, made where it is not there. */
+  /** Returns the child node, creating it if needed. */
   below(element: PathElement): { isMember: boolean; readonly below: FieldSetBuilder } {
     const key = elementKey(element)
     const known = this.#nodes.get(key)
@@ -157,7 +154,7 @@ export function setOf(paths: readonly FieldPath[]): FieldSet {
   return builder.build()
 }
 
-/** Reads `fieldsV1`. Names that are none of its encoding count for nothing. */
+/** Parses `fieldsV1`, ignoring malformed keys. */
 export function readFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()
   if (!isMapping(fields)) return none
@@ -190,7 +187,7 @@ function parseElement(name: string): PathElement | null {
   return { key: key.sort(([a], [b]) => (a < b ? -1 : 1)) }
 }
 
-/** Writes `fieldsV1`, its names in the order in which the server writes them. */
+/** Serializes to `fieldsV1`, with keys in the API server's order. */
 export function printFieldSet(set: FieldSet): Readonly<Record<string, unknown>> {
   const fields = [...set.nodes.values()].map(({ element, isMember, below }): readonly [string, unknown] => {
     const inner = printFieldSet(below)

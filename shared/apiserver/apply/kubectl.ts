@@ -35,7 +35,7 @@ export function isAppliedByKubectl(object: KubeObject): boolean {
 }
 
 interface Migration {
-  /** The manager of the coming server-side apply. */
+  /** The manager of the upcoming server-side apply. */
   readonly manager: string
   /** Gatehouse's own manager. Its earlier applies count as kubectl's when it applies as kubectl. */
   readonly ownManager: string

@@ -4,7 +4,7 @@ import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
 import type { ApplyConflict } from './predict.ts'
 import { fieldSetOf } from './walk.ts'
 
-/** Tells who manages a place of an object, or anything below it. Nobody manages what the server counts by itself. */
+/** Returns a function that lists the managers of a path or its descendants. */
 export function managersOf({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
   const entries = (metadata.managedFields ?? []).map(({ manager = '', fieldsV1 }) => ({
     manager,
@@ -15,17 +15,17 @@ export function managersOf({ metadata }: KubeObject): (path: FieldPath) => reado
   return path => [...new Set(entries.filter(({ set }) => has(set, path)).map(({ manager }) => manager))]
 }
 
-/** Whether an entry is what a manager applied to the object itself. */
+/** Whether the entry is the manager's server-side apply to the main resource. */
 export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean {
   return entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === ''
 }
 
-/** All fields of the entries. */
+/** Returns the union of the entries' fields. */
 export function fieldsOf(entries: readonly ManagedFieldsEntry[]): FieldSet {
   return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
 }
 
-/** The entry with other fields, or no entry if there are none. */
+/** Replaces the entry's fields. Returns an empty list if there are none. */
 export function withFields(entry: ManagedFieldsEntry, fields: FieldSet): readonly ManagedFieldsEntry[] {
   return fields.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(fields) }]
 }

@@ -1,7 +1,10 @@
 import { assertNever } from '#shared/errors/index.ts'
 import type { FieldPath, PathElement, Scalar } from '#shared/kube/index.ts'
 
-/** A path as the server writes it in conflicts: `.spec.ports[port=80,protocol="TCP"].name`. Source: fieldpath/path.go. */
+/**
+ * Formats a path as in apply conflicts: `.spec.ports[port=80,protocol="TCP"].name`. Source:
+ * fieldpath/path.go.
+ */
 export function serverPath(path: FieldPath): string {
   return path.map(printed).join('')
 }

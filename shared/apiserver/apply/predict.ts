@@ -11,22 +11,22 @@ import { prunedOf } from './prune.ts'
 import { differenceOf, fieldSetOf, mergedWith } from './walk.ts'
 
 interface Request {
-  /** Null: the object does not exist. */
+  /** Null if the object does not exist. */
   readonly live: KubeObject | null
   readonly manager: string
-  /** Of the kind, its metadata included. */
+  /** The kind's shape, including metadata. */
   readonly shape: Shape
-  /** RFC 3339, in seconds. */
+  /** RFC 3339, with second precision. */
   readonly now: string
-  /** Empty: the object itself. */
+  /** Empty for the main resource. */
   readonly subresource?: string
-  /** Fields that belong to another subresource and that a write of this one leaves alone; default: `status` of the object itself. */
+  /** Fields that this write cannot change. Defaults to `status` for the main resource. */
   readonly resets?: readonly FieldPath[]
 }
 
 export interface ApplyRequest extends Request {
   readonly applied: KubeObject
-  /** Takes fields from their managers. */
+  /** Takes ownership of conflicting fields. */
   readonly force: boolean
 }
 
@@ -34,15 +34,15 @@ export interface UpdateRequest extends Request {
   readonly updated: KubeObject
 }
 
-/** A field that others set, and that the apply would change. */
+/** A field that the apply would change but other managers own. */
 export interface ApplyConflict {
   readonly path: FieldPath
   readonly managers: readonly string[]
 }
 
 /**
- * What server-side apply makes of an object, before defaults and admission. Conflicts mean that the server
- * refuses (409); the object is the live one then. Source: structured-merge-diff, merge/update.go, Apply.
+ * Predicts a server-side apply, before defaulting and admission. On conflicts (409), returns the live object.
+ * Source: structured-merge-diff, merge/update.go, Apply.
  */
 export function predictApply(request: ApplyRequest): {
   readonly object: KubeObject
@@ -73,14 +73,17 @@ export function predictApply(request: ApplyRequest): {
     ...owner,
     set: owner.set.difference(changed).difference(ignoring(difference.removed, request)),
   }))
-  // Where only ownership changes, the time stays as it was: none for a new applier.
+  // An ownership-only change keeps the previous time. A new applier gets none.
   const isUnchanged = live !== null && isEqual(before, content)
   const mine = { ...self, set, time: isUnchanged ? (last?.time ?? '') : now }
   const all = [...left, mine]
   return { object: withOwners(content as KubeObject, all), conflicts: [] }
 }
 
-/** The object as a create, put or patch leaves it, with whom its fields belong to. Source: the same, Update. */
+/**
+ * Predicts the object and its managed fields after a create, update or patch. Source: structured-merge-diff,
+ * merge/update.go, Update.
+ */
 export function predictUpdate(request: UpdateRequest): KubeObject {
   const { live, updated, manager, shape, now } = request
   const before = withoutManagedFields(live ?? emptyOf(updated))
@@ -121,7 +124,7 @@ function isSelf(owner: Owner, self: Self): boolean {
     owner.manager === self.manager &&
     owner.operation === self.operation &&
     owner.subresource === self.subresource &&
-    // An applier is one whatever version it writes; an updater is one for each.
+    // Apply entries span API versions, while Update entries are per version.
     (self.operation === 'Apply' || owner.apiVersion === self.apiVersion)
   )
 }
@@ -137,12 +140,12 @@ function ownersOf(object: KubeObject | null): readonly Owner[] {
   )
 }
 
-/** What a create is compared with. */
+/** The baseline that a create is compared with. */
 function emptyOf({ apiVersion, kind }: KubeObject): KubeObject {
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'] }
 }
 
-/** In the order in which the server lists them: appliers first, then by time and name. */
+/** Sorts entries as the API server does: Apply first, then by time and manager. */
 function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
   const entries = owners
     .filter(({ set }) => !set.isEmpty)
@@ -180,7 +183,7 @@ function conflictsOf(others: readonly Owner[], changed: FieldSet): readonly Appl
   return [...found.values()]
 }
 
-/** Nobody owns these. Source: apimachinery, pkg/util/managedfields/internal/stripmeta.go. */
+/** Fields that never have a manager. Source: apimachinery, pkg/util/managedfields/internal/stripmeta.go. */
 const unowned = setOf([
   ['apiVersion'],
   ['kind'],

@@ -3,10 +3,10 @@ import { FieldSet } from './fieldSet.ts'
 import { fieldSetOf, withoutFields } from './walk.ts'
 
 /**
- * Takes away what the applier set the last time and nobody sets any more.
- * @param last what it set the last time
- * @param owned what everybody sets from now on, the applier included
- * Source: structured-merge-diff, merge/update.go, prune.
+ * Removes fields that the applier set previously and no manager owns now. Source: structured-merge-diff,
+ * merge/update.go, prune.
+ * @param last The applier's previous fields.
+ * @param owned Every manager's fields after this apply, including the applier's.
  */
 export function prunedOf(merged: unknown, last: FieldSet, owned: readonly FieldSet[], shape: Shape): unknown {
   if (last.isEmpty) return merged
@@ -14,15 +14,15 @@ export function prunedOf(merged: unknown, last: FieldSet, owned: readonly FieldS
   const all = named(fieldSetOf(merged, shape))
   const kept = owned.reduce((union, set) => union.union(set), new FieldSet())
   let pruned = withoutFields(merged, named(last), shape)
-  // What others own comes back …
+  // Add back fields that are still owned.
   const removed = all.difference(named(fieldSetOf(pruned, shape))).difference(named(kept))
   pruned = withoutFields(merged, removed, shape)
-  // … and so does what nobody owned before: only what the applier had is its to remove.
+  // Add back unowned fields too. The applier can remove only fields that it owned.
   const gone = all.difference(named(fieldSetOf(pruned, shape))).intersection(named(last))
   return withoutFields(merged, gone, shape)
 }
 
-/** With the fields that the schema names on the way to a member as members too. Source: fieldpath/set.go. */
+/** Adds each member's schema-declared ancestors to the set. Source: fieldpath/set.go. */
 function withNamedFields(set: FieldSet, shape: Shape): FieldSet {
   const nodes = new Map(
     [...set.nodes].map(([key, node]) => {

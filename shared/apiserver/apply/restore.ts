@@ -4,8 +4,8 @@ import { fieldsOf, withFields, withManagedFields } from './owners.ts'
 import { differenceOf } from './walk.ts'
 
 /**
- * Returns fields that `manager` took since `original` to their original managers, if they have their original value
- * again. Returns the same object if there are none.
+ * Gives fields that `manager` acquired since `original` back to their previous managers, if their values are
+ * restored. Returns the same object if there are none.
  */
 export function restoreManagers(
   object: KubeObject,

@@ -11,15 +11,12 @@ import {
 } from '#shared/kube/index.ts'
 import { type FieldSet, FieldSetBuilder } from './fieldSet.ts'
 
-/** A mapping whose fields are owned one by one. */
+/** Whether the value is a map whose fields are owned individually. */
 export function isGranularMap(value: unknown, shape: Shape): value is Fields {
   return isMapping(value) && !shape.isAtomicMap
 }
 
-/**
- * The items of a list that are owned one by one, by their elements; null for one that is owned as a whole. Of
- * items with one key the first counts.
- */
+/** Indexes list items by key, keeping the first duplicate. Returns null for an atomic list. */
 export function itemsOf(list: readonly unknown[], shape: Shape): ReadonlyMap<string, Item> | null {
   const pairing = shape.appliedPairing()
   if (pairing.type === 'atomic') return null
@@ -43,14 +40,14 @@ export interface Item {
   readonly value: unknown
 }
 
-/** The fields that somebody sets who writes the value. Source: structured-merge-diff, typed/tofieldset.go. */
+/** Returns the fields that a value sets. Source: structured-merge-diff, typed/tofieldset.go. */
 export function fieldSetOf(value: unknown, shape: Shape): FieldSet {
   const builder = new FieldSetBuilder()
   collect(value, shape, builder)
   return builder.build()
 }
 
-/** True where the value is a member itself: it is a leaf, or owned as a whole. */
+/** Returns true if the value is a leaf or atomic. */
 function collect(value: unknown, shape: Shape, into: FieldSetBuilder): boolean {
   if (Array.isArray(value)) {
     const items = itemsOf(value, shape)
@@ -85,7 +82,7 @@ interface Builders {
   readonly removed: FieldSetBuilder
 }
 
-/** What differs between two versions. Source: structured-merge-diff, typed/compare.go. */
+/** Source: structured-merge-diff, typed/compare.go. */
 export function differenceOf(before: unknown, after: unknown, shape: Shape): Difference {
   const builders = {
     added: new FieldSetBuilder(),
@@ -108,7 +105,7 @@ function compareAt(before: unknown, after: unknown, shape: Shape, path: FieldPat
   else if (isWhole && !isEqual(before, after)) into.modified.add(path)
 }
 
-/** True where both are compared as a whole. */
+/** Returns true if the values are atomic and the caller must compare them. */
 function compareInside(
   before: unknown,
   after: unknown,
@@ -138,7 +135,7 @@ function compareInside(
   return false
 }
 
-/** What is applied laid over what is there. Source: structured-merge-diff, typed/merge.go. */
+/** Merges the applied value over the live one. Source: structured-merge-diff, typed/merge.go. */
 export function mergedWith(live: unknown, applied: unknown, shape: Shape): unknown {
   if (Array.isArray(live) && Array.isArray(applied)) {
     const [old, now] = [itemsOf(live, shape), itemsOf(applied, shape)]
@@ -155,8 +152,8 @@ export function mergedWith(live: unknown, applied: unknown, shape: Shape): unkno
 type Items = ReadonlyMap<string, Item>
 
 /**
- * Items of both in the order of what is applied; those that only the live list has stay before the item that
- * they stood before. Source: structured-merge-diff, typed/merge.go, visitListItems.
+ * Uses the applied order. Live-only items stay ahead of the item that they preceded. Source:
+ * structured-merge-diff, typed/merge.go, visitListItems.
  */
 function mergedItems(live: Items, applied: Items, shape: Shape): readonly unknown[] {
   const order: string[] = []
@@ -167,7 +164,7 @@ function mergedItems(live: Items, applied: Items, shape: Shape): readonly unknow
   while (from < left.length || to < right.length) {
     const [old, now] = [left[from], right[to]]
     const isOldShared = old !== undefined && applied.has(old)
-    // A shared item whose turn by the applied order has not come.
+    // A shared item that comes later in the applied order.
     const isElsewhere = isOldShared && now !== undefined && next < shared.length && shared[next] !== old
     if (old !== undefined && !isOldShared) {
       order.push(old)
@@ -190,7 +187,7 @@ function mergedItems(live: Items, applied: Items, shape: Shape): readonly unknow
   })
 }
 
-/** The value without the items and fields of a set. Source: structured-merge-diff, typed/remove.go. */
+/** Removes the set's fields and items. Source: structured-merge-diff, typed/remove.go. */
 export function withoutFields(value: unknown, set: FieldSet, shape: Shape): unknown {
   if (set.isEmpty) return value
   if (Array.isArray(value)) {

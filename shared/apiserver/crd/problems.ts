@@ -22,7 +22,7 @@ export function definitionProblems(
   return [...nameProblems(object), ...schemaProblems(object, minor, old)]
 }
 
-/** A definition is called by what it defines. */
+/** A CRD's name must be `<plural>.<group>`. */
 function nameProblems({ metadata, spec }: Fields): readonly FieldProblem[] {
   const { names, group } = fieldsOf(spec)
   const wanted = `${stringOf(fieldsOf(names).plural)}.${stringOf(group)}`
@@ -161,7 +161,7 @@ const faulty = (field: string, value: string, fault: string): FieldProblem => ({
   message: `${field}: Invalid value: ${value}: ${fault}`,
 })
 
-/** The whole rule as the server prints it, with the names that its own code has for the fields. */
+/** Formats a rule as the API server prints it, with Go field names. */
 function shown({ rule, message, messageExpression, reason, fieldPath, optionalOldSelf }: Fields): string {
   const fields: readonly (readonly [string, unknown])[] = [
     ['Rule', stringOf(rule)],

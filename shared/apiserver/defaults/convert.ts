@@ -7,7 +7,7 @@ import { writeJson, writeStruct } from './write.ts'
 
 type Convert = (fields: Fields) => void
 
-/** Names of fields of core/v1 events and what events.k8s.io/v1 calls them. */
+/** Maps core/v1 Event field names to their events.k8s.io/v1 names. */
 const eventFields: readonly (readonly [string, string])[] = [
   ['involvedObject', 'regarding'],
   ['message', 'note'],
@@ -29,7 +29,7 @@ const renameAll =
     }
   }
 
-/** By the structs it leads from and to. */
+/** Keyed by source and target struct name. */
 const conversions: ReadonlyMap<string, Convert> = new Map<string, Convert>([
   ['HorizontalPodAutoscaler@autoscaling/v1 HorizontalPodAutoscaler@autoscaling/v2', toVersion2],
   [
@@ -44,7 +44,7 @@ const innermost = (type: GoType): GoType => ('element' in type ? innermost(type.
 const withoutNames = (type: GoType): string =>
   'element' in type ? `${type.of} ${withoutNames(type.element)}` : type.of
 
-/** Whether structs have the same fields all the way down, whatever their defaults. */
+/** Whether two structs have the same fields recursively, ignoring defaults. */
 function isSameShape(one: string, other: string, above: ReadonlySet<string> = new Set()): boolean {
   if (one === other || above.has(one)) return true
   const [left, right] = [structOf(one).fields, structOf(other).fields]
@@ -65,9 +65,8 @@ const groupOf = (apiVersion: string): string =>
   apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : ''
 
 /**
- * An object as the API server has it in another version of its resource, which it does not default once
- * more: autoscalers, events of both groups, and versions that have the same fields. null where the kinds
- * are not built in, the conversion is another, or the object does not decode.
+ * Converts an object to another API version without reapplying defaults. Supports HPAs, Events, and versions
+ * with identical fields. Returns null if the conversion is unsupported or decoding fails.
  */
 export function convertBuiltIn(object: JsonObject, to: GroupVersionKind): JsonObject | null {
   const { apiVersion, kind } = object

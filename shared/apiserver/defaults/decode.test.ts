@@ -7,7 +7,7 @@ import { defaultsVersion, structOf, variedFields } from './table.ts'
 const kind = (group: string, version: string, name: string) => ({ group, version, kind: name })
 const pod = kind('', 'v1', 'Pod')
 const deployment = kind('apps', 'v1', 'Deployment')
-// Compared as JSON: objects of clusters have no prototype.
+// Round-trips through JSON because decoded objects have a null prototype.
 const decoded = (of: ReturnType<typeof kind>, object: object) =>
   JSON.parse(JSON.stringify(withDefaults(of, object as JsonObject).object))
 
@@ -164,7 +164,7 @@ it('a kind that is not built in comes back as it is', () => {
   const object = { spec: { any: '1000m' } }
   expect(withDefaults(kind('example.com', 'v1', 'Widget'), object)).toEqual({ object, assumptions: [] })
   expect(isBuiltIn(kind('example.com', 'v1', 'Widget'))).toBe(false)
-  // No version that a server of the release no longer has.
+  // API versions removed before this release are not built in.
   expect(defaultsVersion).toMatch(/^v1\.36\.\d+$/)
   expect(isBuiltIn(kind('extensions', 'v1beta1', 'Deployment'))).toBe(false)
 })
@@ -191,7 +191,7 @@ describe('rules', () => {
   })
 
   it('are there for every default that depends on where its struct stands', () => {
-    // One more here asks for a rule: of the kind, or of the struct around.
+    // A new entry here needs a rule on the kind or the enclosing struct.
     expect(variedFields).toEqual({
       'HPAScalingRules@autoscaling/v2': 'policies stabilizationWindowSeconds',
       JobSpec:

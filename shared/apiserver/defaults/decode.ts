@@ -6,9 +6,9 @@ import { writeStruct } from './write.ts'
 /** An object as admission sees it. */
 export interface Defaulted {
   readonly object: JsonObject
-  /** What is taken for granted, in sentences: defaults that depend on the clock or on feature gates. */
+  /** Notes on defaults that depend on the clock or on feature gates. */
   readonly assumptions: readonly string[]
-  /** Why the server cannot decode the object, which is then as it was given. */
+  /** The decoding error. If set, `object` is the unchanged input. */
   readonly problem?: string
 }
 
@@ -19,16 +19,16 @@ export const apiVersionOf = ({ group, version }: GroupVersionKind): string =>
 export const isBuiltIn = (kind: GroupVersionKind): boolean =>
   structNameOf(apiVersionOf(kind), kind.kind) !== undefined
 
-/** What the server would say; undefined for errors that are none of the object’s. */
+/** Returns the API server's message for a decoding error, or undefined for any other error. */
 function messageOf(error: unknown): string | undefined {
   if (error instanceof Undecodable) return error.message
-  // The engine’s own limit stands for the server’s, which refuses 10,000 levels.
+  // A stack overflow approximates the API server's limit of 10,000 nesting levels.
   return error instanceof RangeError ? 'json: exceeded max depth' : undefined
 }
 
 /**
- * The object as the API server decodes it: defaults filled in, unknown fields dropped, quantities and
- * times canonical. An object of a kind that is not built in comes back as it is. Nothing throws.
+ * Decodes an object like the API server: applies defaults, drops unknown fields, and canonicalizes quantities
+ * and times. Custom resources are returned unchanged. Invalid input does not throw.
  */
 export function withDefaults(kind: GroupVersionKind, object: JsonObject): Defaulted {
   const name = structNameOf(apiVersionOf(kind), kind.kind)

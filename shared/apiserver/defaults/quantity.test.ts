@@ -30,7 +30,7 @@ it.each([
   ['0Mi', '0'],
   ['', null],
   ['1 Gi', null],
-  // A suffix alone is zero to the server.
+  // The API server parses a bare suffix as zero.
   ['Gi', '0'],
   ['1ki', null],
   ['abc', null],

@@ -6,17 +6,17 @@ import { type GoType, type Struct, structOf } from './table.ts'
 import { canonicalTime } from './time.ts'
 
 /**
- * Reading of JSON into Go types. What is read is sparse: a field that is nil or zero is absent, so that
- * the rules of defaults ask for one thing; empty lists and maps and the zero behind a pointer stay.
+ * Decodes JSON into Go types. Nil and zero fields are omitted, so defaulting rules need only check for
+ * `undefined`. Empty lists, empty maps and pointers to zero are preserved.
  */
 
-/** A struct that was read. It has no prototype. */
+/** A decoded struct, with a null prototype. */
 export interface Fields {
   [name: string]: Value | undefined
 }
 export type Value = null | boolean | number | bigint | string | readonly Value[] | Fields | Json
 
-/** The server would answer 400: the text does not decode. */
+/** A decoding failure, for which the API server returns 400. */
 export class Undecodable extends Error {}
 
 export const emptyFields = (): Fields => ({ __proto__: null }) as unknown as Fields
@@ -24,7 +24,7 @@ export const emptyFields = (): Fields => ({ __proto__: null }) as unknown as Fie
 export const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Where a value stands, for messages: struct and path of field names. */
+/** The struct name and field path, for error messages. */
 interface Place {
   readonly struct: string
   readonly path: string
@@ -50,7 +50,7 @@ function goName(type: GoType): string {
   return goNames[type.of] ?? type.of
 }
 
-/** The package of most types is called v1. */
+/** Most types are in a Go package named v1. */
 const versionOf = (name: string): string => name.split('/')[1] ?? 'v1'
 const goNameOfStruct = (name: string): string => name.split('@')[0] ?? name
 
@@ -81,13 +81,13 @@ function readInteger(value: Json, type: GoType, place: Place): number | bigint {
   return typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value
 }
 
-/** Base64 with its padding, as it would be written again. */
+/** Returns padded base64 as Go would re-encode it. */
 function canonicalBytes(text: string): string {
   const bare = text.replaceAll(/[\r\n]/g, '')
   const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
   const padding = bare.endsWith('==') ? 2 : bare.endsWith('=') ? 1 : 0
   if (padding === 0) return bare
-  // Bits beyond the last byte are read and not written again.
+  // Re-encoding clears the unused bits after the last byte.
   const last = alphabet.indexOf(bare.charAt(bare.length - padding - 1))
   const clean = alphabet.charAt(last & (padding === 2 ? 0b110000 : 0b111100))
   return `${bare.slice(0, -padding - 1)}${clean}${'='.repeat(padding)}`
@@ -137,11 +137,11 @@ const zeros: Readonly<Record<string, Value>> = {
   intOrString: 0,
 }
 
-/** What a Go value of the type is when nothing was said about it; a struct is read from nothing. */
+/** Returns Go's zero value for a type. */
 export const zeroOf = (type: GoType): Value =>
   type.of === 'struct' ? emptyFields() : (zeros[type.of] ?? null)
 
-/** A value that is a pointer’s, a list’s or a map’s, where zero and nothing differ. */
+/** Decodes one value. Unlike `readStruct`, it preserves zero values. */
 export function readValue(value: Json, type: GoType, place: Place): Value {
   if (value === null) return zeroOf(type)
   switch (type.of) {
@@ -196,7 +196,7 @@ function readBytes(value: Json, type: GoType, place: Place): string {
 
 const schema: GoType = { of: 'struct', name: 'JSONSchemaProps' }
 
-/** Anything else than these reads as nothing. */
+/** Decodes a JSON schema union. For the list variants, other input decodes to null. */
 function readSchemaOr(
   value: Json,
   of: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
@@ -215,15 +215,15 @@ export function isZero(value: Value): boolean {
   return value === null || value === '' || value === 0 || value === false || value === 0n
 }
 
-/** For these a zero is as good as nothing; of others it is a value. */
+/** Types whose zero value is equivalent to an absent field. */
 const dropsZero = new Set(['string', 'bool', 'int32', 'int64', 'uint8', 'float', 'time', 'microTime'])
 
-/** A struct from its JSON; unknown fields are dropped. */
+/** Decodes a struct and drops unknown fields. */
 export function readStruct(value: Json, struct: Struct, place: Place = nowhere): Fields {
   if (!isObject(value)) return refuse(value, { of: 'struct', name: struct.name }, place)
   const read = emptyFields()
   const under = place.path === '' ? '' : `${place.path}.`
-  // In the order they stand in: of several errors the server tells the first.
+  // Iterate in input order, because the API server reports the first error.
   for (const name of Object.keys(value)) {
     const field = struct.byName.get(name)
     const given = value[name] as Json | undefined

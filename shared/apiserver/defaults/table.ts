@@ -2,40 +2,40 @@ import type { Json } from '#shared/kube/index.ts'
 import written from './builtIn.gen.json' with { type: 'json' }
 
 /**
- * The Go types behind the built-in kinds, as test/cluster/defaults writes them down. A struct is read when
- * it is first asked for: most are never met.
+ * The Go types of the built-in kinds, from a generated table. Structs are parsed lazily, because most are
+ * never used.
  */
 
-/** A Go type, as far as JSON shows it. */
+/** The parts of a Go type that affect its JSON form. */
 export type GoType =
-  /** `named` where Go has a type of its own. */
+  /** `named` is set for named string types. */
   | { readonly of: 'string'; readonly named?: string }
   | { readonly of: 'bool' | 'int32' | 'int64' | 'uint8' | 'float' | 'bytes' }
   | { readonly of: 'time' | 'microTime' | 'quantity' | 'intOrString' | 'raw' }
-  /** Amounts by resource, rounded up to thousandths. */
+  /** A ResourceList. Quantities are rounded up to milli units. */
   | { readonly of: 'resources' }
-  /** Of JSON schemas: a schema or a list of them, a schema or a bool, a schema or a list of texts. */
+  /** JSON schema unions: a schema, or else a list of schemas, a bool or a list of strings. */
   | { readonly of: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts' }
   | { readonly of: 'pointer' | 'list' | 'map'; readonly element: GoType }
   | { readonly of: 'struct'; readonly name: string }
 
 export interface Field {
   readonly name: string
-  /** As messages name it: after the structs that are embedded, e.g. `VolumeSource.hostPath`. */
+  /** Includes embedded struct names, as Go's error messages do: `VolumeSource.hostPath`. */
   readonly path: string
-  /** When it is left out: an empty value, a zero value, never. */
+  /** Corresponds to `omitempty`, `omitzero`, or neither. */
   readonly omitted: 'empty' | 'zero' | 'never'
   readonly type: GoType
 }
 
-/** A struct; one name stands for structs of several versions where they are the same. */
+/** Identical structs from different API versions share one name. */
 export interface Struct {
   readonly name: string
   readonly fields: readonly Field[]
   readonly byName: ReadonlyMap<string, Field>
-  /** Values of fields that are filled in wherever the struct stands. */
+  /** Defaults that apply wherever the struct is used. */
   readonly defaults: readonly (readonly [Field, Json])[]
-  /** Sentences on fields whose default is not static, by field. */
+  /** Pairs of field name and note, for defaults that depend on feature gates or the clock. */
   readonly unsure: readonly (readonly [string, string])[]
 }
 
@@ -51,10 +51,10 @@ interface Written {
 
 const table: Written = written as unknown as Written
 
-/** Release of Kubernetes that the kinds and defaults are of, e.g. `v1.36.3`. */
+/** The Kubernetes release that the table was generated from, such as `v1.36.3`. */
 export const defaultsVersion: string = table.version
 
-/** Fields whose default depends on where their struct stands: they are left to rules. */
+/** Fields whose default depends on the parent struct. Defaulting rules handle these. */
 export const variedFields: Readonly<Record<string, string>> = table.varied
 
 const letters: Readonly<Record<string, GoType>> = {
@@ -119,7 +119,7 @@ function unsureFields(name: string): readonly (readonly [string, string])[] {
 
 const structs = new Map<string, Struct>()
 
-/** The struct of a name that the table itself gave. */
+/** Throws if the name is not in the table. */
 export function structOf(name: string): Struct {
   const known = structs.get(name)
   if (known !== undefined) return known
@@ -143,7 +143,7 @@ export function structOf(name: string): Struct {
 
 const kinds = new Map<string, string>()
 
-/** Name of the struct of a kind; undefined where it is not built in. */
+/** Returns undefined if the kind is not built in. */
 export function structNameOf(apiVersion: string, kind: string): string | undefined {
   if (kinds.size === 0) {
     for (const [version, names] of Object.entries(table.kinds)) {
@@ -156,7 +156,6 @@ export function structNameOf(apiVersion: string, kind: string): string | undefin
   return kinds.get(`${apiVersion} ${kind}`)
 }
 
-/** All built-in kinds. */
 export function builtInKinds(): readonly { readonly apiVersion: string; readonly kind: string }[] {
   return Object.entries(table.kinds).flatMap(([apiVersion, names]) =>
     names.split(' ').map(each => ({ apiVersion, kind: each.split('=')[0] ?? each })),

@@ -3,8 +3,8 @@
 const form = /^(\d{4})-(\d{2})-(\d{2})T(\d{1,2}):(\d{2}):(\d{2})(?:[.,](\d+))?(?:Z|([+-])(\d{2}):(\d{2}))$/
 
 /**
- * A time of RFC 3339 in UTC: whole seconds, or microseconds where `micro` is true. `null` for the zero
- * time, which JSON shows as null; undefined where the text is no time.
+ * Normalizes an RFC 3339 time to UTC, with second precision, or microseconds if `micro` is true. Returns null
+ * for Go's zero time and undefined for invalid input.
  */
 export function canonicalTime(text: string, micro: boolean): string | null | undefined {
   const match = form.exec(text)

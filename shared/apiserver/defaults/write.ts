@@ -3,19 +3,18 @@ import { emptyFields, type Fields, isObject, readValue, type Value, zeroOf } fro
 import { rules } from './rules/index.ts'
 import { type Field, type GoType, type Struct, structOf } from './table.ts'
 
-/** How structs are written: with what is filled in before, or as they are. */
 export interface Writing {
-  /** Fills in defaults and what a conversion to the server’s own types leaves behind. */
+  /** Applies defaults and the side effects of conversion to the server's internal types. */
   readonly withDefaults: boolean
-  /** Sentences on what is taken for granted. */
+  /** Collects notes on assumed defaults. */
   readonly assumptions: Set<string>
-  /** Keys of maps in their order, as encoding/json writes them: where the JSON is text. */
+  /** Sorts map keys like encoding/json. Needed if the result is serialized. */
   readonly isSorted?: boolean
 }
 
 const nowhere = { struct: '', path: '' }
 
-/** Lists and maps without elements count as absent for a default. */
+/** Empty lists and maps count as absent for defaulting. */
 function isAbsent(value: Value | undefined, type: GoType): boolean {
   if (value === undefined) return true
   if (type.of === 'list') return Array.isArray(value) && value.length === 0
@@ -23,7 +22,7 @@ function isAbsent(value: Value | undefined, type: GoType): boolean {
   return type.of === 'bytes' && value === ''
 }
 
-/** Defaults of a struct that no rule decides upon. */
+/** Caches each struct's defaults, excluding fields that a rule handles. */
 const staticDefaults = new Map<Struct, Struct['defaults']>()
 
 function staticOf(struct: Struct): Struct['defaults'] {
@@ -57,8 +56,8 @@ function complete(fields: Fields, struct: Struct, writing: Writing): void {
 }
 
 /**
- * A struct as JSON. Defaults are filled in from the outside inwards, as the server does: a rule sees its
- * own struct complete, and those inside as they came. `fields` is used up.
+ * Encodes a struct, mutating `fields`. Like the API server, it applies defaults from the outside in, so a
+ * rule sees its own struct defaulted but not nested structs.
  */
 export function writeStruct(fields: Fields, struct: Struct, writing: Writing): JsonObject {
   if (writing.withDefaults) complete(fields, struct, writing)
@@ -70,7 +69,7 @@ export function writeStruct(fields: Fields, struct: Struct, writing: Writing): J
   return written as JsonObject
 }
 
-/** undefined where the field is left out. */
+/** Returns undefined if the field is omitted. */
 function writeField(value: Value | undefined, { omitted, type }: Field, writing: Writing): Json | undefined {
   if (value !== undefined) {
     return omitted === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, writing)
@@ -81,7 +80,7 @@ function writeField(value: Value | undefined, { omitted, type }: Field, writing:
 }
 
 const structsInGo = new Set(['struct', 'time', 'microTime', 'quantity', 'intOrString', 'raw'])
-/** Those are never empty for encoding/json. */
+/** encoding/json never treats a struct as empty. */
 const isStructInGo = (type: GoType): boolean => structsInGo.has(type.of)
 
 function writeValue(value: Value, type: GoType, writing: Writing): Json {

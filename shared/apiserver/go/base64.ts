@@ -1,13 +1,12 @@
 const digit = /[A-Za-z0-9+/]/
 
-/** Position of the first character from `at` on that is no line break. */
 function past(text: string, at: number): number {
   let next = at
   while (text[next] === '\n' || text[next] === '\r') next++
   return next
 }
 
-/** Where padded base64 is wrong, as Go counts it (`encoding/base64`); null where it is right. */
+/** Returns the error offset that Go's `encoding/base64` reports, or null if the text is valid. */
 function faultAt(text: string): number | null {
   let at = 0
   for (;;) {
@@ -30,7 +29,7 @@ function faultAt(text: string): number | null {
   }
 }
 
-/** Why a text is no base64, as the server says it; null where it is. */
+/** Returns the API server's error message, or null if the text is valid base64. */
 export function base64Fault(text: string): string | null {
   const at = faultAt(text)
   return at === null ? null : `illegal base64 data at input byte ${at}`

@@ -1,10 +1,7 @@
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { deepest } from './json.ts'
 
-/**
- * Whether two values of JSON say the same, whatever the order of their fields. Numbers are compared by
- * value: 1 is 1.0.
- */
+/** Deep equality that ignores key order and compares numbers and bigints by value. */
 export function sameJson(one: unknown, other: unknown, depth = 0): boolean {
   if (one === other) return true
   if (depth > deepest) return false

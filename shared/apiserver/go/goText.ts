@@ -3,9 +3,9 @@ import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 import { deepest } from './json.ts'
 
-/** Values as Go prints them, for the server’s words. */
+/** Formats values as Go does, to reproduce the API server's messages. */
 
-/** A number as `%v`: the exponent takes over beyond 21 digits or below four zeros. */
+/** Like `%v`: uses scientific notation if the exponent is below -4 or at least 21. */
 export function numberText(value: number | bigint): string {
   if (typeof value === 'bigint' || isInt64(value)) return String(value)
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
@@ -17,10 +17,10 @@ export function numberText(value: number | bigint): string {
   return `${sign}${first}${rest === '' ? '' : `.${rest}`}e${power < 0 ? '-' : '+'}${digits}`
 }
 
-/** Whether a decoder of the server makes a 64-bit whole number of it. */
+/** Whether the API server decodes the number as an int64. */
 export const isInt64 = (value: number): boolean => Number.isInteger(value) && Math.abs(value) < 2 ** 63
 
-/** As `%v` of a decoded value. */
+/** Formats like Go's `%v`. */
 export function plain(value: unknown, depth = 0): string {
   if (depth > deepest) return '…'
   if (value === null || value === undefined) return '<nil>'
@@ -31,7 +31,7 @@ export function plain(value: unknown, depth = 0): string {
   return `map[${fields.map(name => `${name}:${plain(ownValue(value, name), depth + 1)}`).join(' ')}]`
 }
 
-/** As `%#v` of a decoded value. */
+/** Formats like Go's `%#v`. */
 export function literal(value: unknown, depth = 0): string {
   if (depth > deepest) return '…'
   if (value === null || value === undefined) return 'interface {}(nil)'
@@ -43,7 +43,7 @@ export function literal(value: unknown, depth = 0): string {
   return `map[string]interface {}{${fields.map(name => `${quote(name)}:${literal(ownValue(value, name), depth + 1)}`).join(', ')}}`
 }
 
-/** As `%T` of a decoded value. */
+/** Formats like Go's `%T`. */
 export function typeName(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'string') return 'string'
@@ -55,7 +55,7 @@ export function typeName(value: unknown): string {
   return 'map[string]interface {}'
 }
 
-/** Order of texts by their bytes in UTF-8, which is that of their code points. */
+/** Compares strings in UTF-8 byte order, which equals code point order. */
 export function byBytes(one: string, other: string): number {
   const [left, right] = [[...one], [...other]]
   for (let index = 0; index < left.length && index < right.length; index += 1) {
@@ -65,7 +65,7 @@ export function byBytes(one: string, other: string): number {
   return left.length - right.length
 }
 
-/** As `encoding/json` writes it: keys in order, and what could be markup escaped. */
+/** Serializes like `encoding/json`, with sorted keys and escaped HTML characters. */
 export function goJson(value: unknown, depth = 0): string {
   if (depth > deepest) return 'null'
   if (value === undefined || value === null) return 'null'
@@ -84,5 +84,5 @@ const jsonText = (text: string): string =>
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 
-/** Exponents are written as JavaScript does it: `1e+21`, `1e-7`. */
+/** Go and JavaScript format exponents the same way: `1e+21`, `1e-7`. */
 const jsonNumber = (value: number): string => String(value)

@@ -1,9 +1,9 @@
 import type { Json } from '#shared/kube/index.ts'
 
-/** Levels that are looked into; what lies deeper is left as it is, or is null in a copy. No object of sense is this deep. */
+/** Recursion limit, far beyond any real object. Deeper values are skipped, or copied as null. */
 export const deepest = 1000
 
-/** Bytes of a value as JSON without blanks, as the server writes it. */
+/** Returns the size in bytes of the value as compact JSON, encoded as Go does. */
 export function sizeOf(value: Json): number {
   if (value === null) return 4
   if (typeof value === 'boolean') return value ? 4 : 5
@@ -18,7 +18,7 @@ export function sizeOf(value: Json): number {
   )
 }
 
-/** Go writes `<`, `>`, `&` and two separators of lines as `\u….`. */
+/** Go escapes `<`, `>`, `&`, U+2028 and U+2029 as `\uXXXX`. */
 const longEscapes: ReadonlySet<number> = new Set([0x3c, 0x3e, 0x26, 0x2028, 0x2029])
 const shortEscapes: ReadonlySet<number> = new Set([0x22, 0x5c, 8, 9, 10, 12, 13])
 
@@ -28,7 +28,7 @@ function textSize(text: string): number {
   return size
 }
 
-/** Bytes of one unit of UTF-16; two make one character of four bytes. */
+/** Encoded size of one UTF-16 code unit. Each half of a surrogate pair counts as two bytes. */
 function unitSize(code: number): number {
   if (longEscapes.has(code)) return 6
   if (shortEscapes.has(code)) return 2

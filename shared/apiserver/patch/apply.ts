@@ -7,12 +7,12 @@ import { merged } from './merge.ts'
 import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'
 
-/** Reading a schema costs more than a merge: those of a world are the same objects from one to the next. */
+/** Parsing a schema costs more than a merge, and schema objects are stable across traces. */
 const known = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
 
 /**
- * Merges what the `Object{…}` of a mutating policy names into an object; what is no JSON goes with no schema. Kind and version are
- * those of the object. Messages are as they stand in the server’s answer behind the policy’s name.
+ * Merges a mutating policy's `Object{…}` into an object, keeping its kind and version. Non-JSON values fail
+ * schema validation. Errors match the API server's text after the policy name.
  */
 export function mergeApplyConfiguration(
   live: JsonObject,
@@ -55,17 +55,17 @@ const failed = (message: string): MergeResult => ({
 function kindText(object: JsonObject): string {
   const [apiVersion, kind] = [ownValue(object, 'apiVersion'), ownValue(object, 'kind')]
   const version = typeof apiVersion === 'string' ? apiVersion : ''
-  // A version alone stands behind the slash of a group that is empty.
+  // Go prints the core group as an empty string before the slash.
   return `${version.includes('/') ? version : `/${version}`}, Kind=${typeof kind === 'string' ? kind : ''}`
 }
 
-/** Paths of what a configuration names that is only to be replaced as a whole. */
+/** Finds the atomic lists, maps and structs that the configuration sets. */
 function atomicPaths(shape: Shape | null, value: unknown, path = '', depth = 0): readonly string[] {
   if (shape === null || depth > deepest) return []
   const found: string[] = []
   if (isMapping(value) && shape.map !== null) {
     if (shape.map.isAtomic) found.push(path)
-    // Fields that are declared alone: the server does not look into others.
+    // The API server checks only declared fields.
     for (const [name, field] of Object.entries(value)) {
       const member = shape.map.field(name)
       if (member !== undefined)

@@ -4,20 +4,19 @@ import { isMapping } from '#shared/kube/index.ts'
 import { elementName } from './elements.ts'
 import type { ListShape, MapShape, Scalar, Shape } from './shapes.ts'
 
-/** Where and why a value does not go with its type. */
 export interface TypeProblem {
-  /** As the server writes it, e.g. `.spec.containers[name="a"].image`; empty at the root. */
+  /** In API server format, such as `.spec.containers[name="a"].image`. Empty at the root. */
   readonly path: string
   readonly message: string
 }
 
-/** All of them as the server words them together. */
+/** Joins errors in the API server's format. */
 export function problemText(problems: readonly TypeProblem[]): string {
   const texts = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`))
   return texts.length === 1 ? (texts[0] ?? '') : ['errors:', ...texts.map(text => `  ${text}`)].join('\n')
 }
 
-/** The one of several kinds of values that this value is of. */
+/** Narrows a union shape to the variant that matches the value. */
 export function shapeOf(shape: Shape, value: unknown): Shape {
   if (Array.isArray(value)) return shape.list === null ? shape : { scalar: null, list: shape.list, map: null }
   if (value instanceof ForeignValue) return shape
@@ -26,7 +25,7 @@ export function shapeOf(shape: Shape, value: unknown): Shape {
   return { scalar: shape.scalar, list: null, map: null }
 }
 
-/** What does not go with the type (structured-merge-diff’s `validate.go`). */
+/** Type-checks a value. Source: structured-merge-diff, `validate.go`. */
 export function conform(
   shape: Shape | null,
   value: unknown,
@@ -89,7 +88,7 @@ function ofList(list: ListShape, value: unknown, { options, path, depth }: At): 
   return problems
 }
 
-/** None, or the one why. */
+/** Returns at most one error. */
 export function ofScalar(scalar: Scalar, value: unknown): readonly string[] {
   if (value === null || value === undefined) return []
   const isNumber = typeof value === 'number' || typeof value === 'bigint'

@@ -4,15 +4,15 @@ import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 import type { ListShape } from './shapes.ts'
 
-/** What tells an element of an associative list from the others. */
+/** Identifies an element of an associative list. */
 export interface ElementName {
-  /** The same for the same element. */
+  /** Canonical form, used for equality checks. */
   readonly identity: string
-  /** As the server writes it in a path, e.g. `[name="a"]`. */
+  /** The path segment in API server messages, such as `[name="a"]`. */
   readonly text: string
 }
 
-/** A text is why it has none, in the server’s words. */
+/** Returns the element's key, or the API server's error message if it has none. */
 export function elementName(list: ListShape, element: unknown): ElementName | string {
   return list.keys.length > 0 ? keyed(list, element) : member(element)
 }
@@ -43,7 +43,7 @@ function keyed(list: ListShape, element: unknown): ElementName | string {
   }
 }
 
-/** What is no value of JSON has this instead, all of it the same. */
+/** All non-JSON values share this key. */
 const undefinedText = '{{undefined}}'
 
 function member(element: unknown): ElementName | string {

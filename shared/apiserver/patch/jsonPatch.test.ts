@@ -6,7 +6,7 @@ const document = {
   spec: { replicas: 1, containers: [{ name: 'a' }, { name: 'b' }] },
 }
 
-/** The object below `spec` or `metadata` after a patch, or why there is none. */
+/** Returns the patched document or the error message. */
 function patched(patch: readonly unknown[], of: unknown = document): unknown {
   const result = applyJsonPatch(of as never, patch)
   return result.type === 'patched' ? result.document : result.message

@@ -3,13 +3,13 @@ import { type Json, textAt } from '#shared/kube/index.ts'
 import { copyOf, isPatchError, type Node, PatchError, type Place, placeAt } from './place.ts'
 import type { PatchOptions, PatchResult } from './result.ts'
 
-/** What copies of one patch may add to a document, in bytes (the server’s default). */
+/** The API server's default limit on the total size of `copy` operations in one patch. */
 const copyLimit = 3 * 1024 * 1024
 
 /**
- * Applies the operations of a JSON patch one after the other, with the leniencies of the server’s library
- * (evanphx/json-patch v4): `replace` of a missing key adds it, `add` to a missing object fails, negative
- * indexes count from the end. Messages are the library’s; the server puts its own words before them.
+ * Applies a JSON patch like evanphx/json-patch v4, which the API server uses: `replace` adds a missing key,
+ * `add` fails on a missing parent, and negative indexes count from the end. Errors use the library's
+ * messages, without the API server's prefix.
  */
 export function applyJsonPatch(
   document: Json,
@@ -33,7 +33,7 @@ export function applyJsonPatch(
   return { type: 'patched', document: run.document }
 }
 
-/** The operations of a patch that may still be text, or the error of Go's JSON decoder. */
+/** Returns the patch's operations, or an error message like that of Go's JSON decoder. */
 export function decodePatch(
   patch: readonly unknown[] | { readonly text: string },
 ): readonly unknown[] | string {
@@ -50,7 +50,7 @@ export function decodePatch(
 
 type Operation = ReadonlyMap<string, unknown>
 
-/** A text is why it is none. */
+/** Returns an error message if the element is not an operation. */
 function readOperation(element: unknown): Operation | string {
   if (element === null || element === undefined) return new Map()
   if (typeof element !== 'object' || Array.isArray(element))
@@ -67,7 +67,7 @@ function jsonType(value: unknown): string {
 const missing = 'missing value'
 
 class Run {
-  /** Whether a null in the patch is a value: of policies it is, of webhooks it is as if it were absent. */
+  /** Policies treat null in a patch as a value. Webhooks treat it as absent. */
   readonly #nullIsValue: boolean
   #document: Node
   #copied = 0
@@ -183,7 +183,7 @@ class Run {
     }
     const place = this.#place(path, `test operation does not apply: is missing path: ${path}: ${missing}`)
     const found = within(`error in test for path: '${path}'`, () => place.get())
-    // A null of a policy is a value, which nothing that is absent or null equals; that of a webhook is none.
+    // A policy's null never equals a null or missing field, while a webhook's null does.
     const isNone = wanted === undefined || (wanted === null && !this.#nullIsValue)
     if (found === undefined || found === null ? !isNone : isNone || !sameJson(found, wanted)) throw failed
   }
@@ -195,7 +195,7 @@ class Run {
   }
 }
 
-/** @param otherwise message where there is none; one that ends with a space takes the decoder’s reason */
+/** @param errorMessage If it ends with a space, the decoding error is appended. */
 function pointer(operation: Operation, name: 'path' | 'from', otherwise: string): string {
   const value = operation.get(name)
   if (typeof value === 'string') return value

@@ -4,12 +4,12 @@ import { shapeOf } from './conform.ts'
 import { type ElementName, elementName } from './elements.ts'
 import type { ListShape, MapShape, Shape } from './shapes.ts'
 
-/** A side of a merge; undefined where it has nothing, which null is not. */
+/** `undefined` means absent, which is distinct from null. */
 type Side = Json | undefined
 
 /**
- * Both of the same type and conforming to it: fields and elements of both, those of `other` where both
- * have one (structured-merge-diff’s `merge.go`). Undefined where nothing is left.
+ * Merges two values that conform to `shape`, preferring `rhs`. Returns undefined if the result is empty.
+ * Source: structured-merge-diff, `merge.go`.
  */
 export function merged(shape: Shape | null, one: Side, other: Side, depth = 0): Side {
   if (shape === null || depth > deepest) return other ?? one
@@ -49,16 +49,16 @@ interface Item {
   readonly value: Json
 }
 
-/** Elements in the order of the left side where the right one does not say otherwise. */
+/** Merges associative lists, keeping the left order unless the right side reorders elements. */
 class ListMerge {
   readonly #shape: Shape | null
   readonly #left: readonly Item[]
   readonly #right: readonly Item[]
-  /** By identity; an element that is there more than once merges as null does. */
+  /** Keyed by identity. A duplicated element is stored as null. */
   readonly #leftValues: ReadonlyMap<string, Json>
   readonly #rightValues: ReadonlyMap<string, Json>
   readonly #depth: number
-  /** Identities on both sides, in the order of the right, that are still to come. */
+  /** Pending identities that occur on both sides, in right-side order. */
   readonly #shared: string[]
   readonly #done = new Set<string>()
   readonly #result: Json[] = []
@@ -98,7 +98,7 @@ class ListMerge {
     return this.#result
   }
 
-  /** Whether it is on both sides and not the one that comes next. */
+  /** Whether the item is on both sides but is not the next shared item. */
   #isOutOfTurn(left: Item): boolean {
     const { identity } = left.name
     const next = this.#shared[0]

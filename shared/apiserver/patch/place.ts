@@ -1,9 +1,8 @@
 import { deepest } from '#shared/apiserver/go/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
-/** Why an operation does not apply. */
 export class PatchError extends Error {
-  /** Whether a `test` did not hold. */
+  /** Whether the error is a failed `test` operation. */
   readonly isTest: boolean
 
   constructor(message: string, isTest = false) {
@@ -14,13 +13,13 @@ export class PatchError extends Error {
 
 export const isPatchError = (error: unknown): error is PatchError => error instanceof PatchError
 
-/** A document that is being changed: objects without a prototype, and lists. */
+/** Mutable JSON. Objects have no prototype. */
 export type Node = null | boolean | number | bigint | string | Node[] | Members
 interface Members {
   [name: string]: Node
 }
 
-/** A copy that may be changed, with nothing inherited. What is no JSON becomes null. */
+/** Deep-copies a value, converting non-JSON values to null. */
 export function copyOf(value: unknown, depth = 0): Node {
   if (Array.isArray(value)) return depth > deepest ? null : value.map(element => copyOf(element, depth + 1))
   if (isMapping(value)) {
@@ -40,7 +39,7 @@ export function copyOf(value: unknown, depth = 0): Node {
   }
 }
 
-/** A key of an object or an index of a list within a document. */
+/** An object key or array index that a JSON pointer refers to. */
 export class Place {
   readonly #container: Node[] | Members
   readonly key: string
@@ -50,7 +49,7 @@ export class Place {
     this.key = key
   }
 
-  /** Why there is nothing; null where there is, or where a key is simply not set. */
+  /** Returns the error for an invalid array index, or null. A missing object key is not an error. */
   missing(): string | null {
     return Array.isArray(this.#container) ? existing(this.key, this.#container.length).why : null
   }
@@ -62,13 +61,13 @@ export class Place {
     return container[this.#index(container)]
   }
 
-  /** Writes what is there, or a key that is not. */
+  /** Overwrites an array element or sets an object key. */
   set(value: Node): void {
     if (Array.isArray(this.#container)) this.#container[this.#index(this.#container)] = value
     else this.#container[this.key] = value
   }
 
-  /** Inserts into a list; sets a key, whatever stood there. */
+  /** Inserts an array element or sets an object key. */
   add(value: Node): void {
     const container = this.#container
     if (!Array.isArray(container)) {
@@ -115,7 +114,7 @@ function existing(key: string, length: number): { readonly index: number; readon
   return { index: index < 0 ? index + length : index, why: null }
 }
 
-/** A whole number as Go’s `strconv.Atoi` reads it; a text is why it is none. */
+/** Parses like Go's `strconv.Atoi`. Returns the error message on failure. */
 function wholeNumber(text: string): number | string {
   if (!/^[+-]?[0-9]+$/.test(text)) return `strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`
   const value = text.length > 20 ? null : BigInt(text.replace(/^\+/, ''))
@@ -124,7 +123,7 @@ function wholeNumber(text: string): number | string {
   return Number(value)
 }
 
-/** Null where the path ends before its last part. A path that does not begin with `/` loses its first part. */
+/** Returns null if a parent is missing. Text before the first `/` is ignored. */
 export function placeAt(document: Node, path: string): Place | null {
   const parts = path.split('/')
   if (parts.length < 2) return null

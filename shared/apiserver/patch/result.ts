@@ -1,19 +1,17 @@
 import type { Json, JsonObject } from '#shared/kube/index.ts'
 
-/** What became of a JSON patch. */
 export type PatchResult =
   | { readonly type: 'patched'; readonly document: Json }
-  /** The text of the patch is none: a call error of a webhook, subject to its failure policy. */
+  /** The patch is malformed. This is a webhook call error, subject to `failurePolicy`. */
   | { readonly type: 'undecodable'; readonly message: string }
-  /** It does not apply to this document: ends the request whatever the failure policy of a webhook. */
+  /** The patch does not apply. This fails the request regardless of `failurePolicy`. */
   | { readonly type: 'failed'; readonly message: string }
 
 export interface PatchOptions {
-  /** Of mutating policies: a `test` that does not hold leaves the document as it was, and is no error. */
+  /** Set for mutating policies, where a failed `test` leaves the document unchanged. */
   readonly testFailureIsNoError?: boolean
 }
 
-/** What became of an apply configuration. */
 export type MergeResult =
   | { readonly type: 'merged'; readonly document: JsonObject }
   | { readonly type: 'failed'; readonly message: string }

@@ -1,7 +1,7 @@
 import { once } from '#shared/async/index.ts'
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 
-/** What a structured merge knows of a type: the kinds of values that it takes (structured-merge-diff’s `Atom`). */
+/** The kinds of values that a type allows. Corresponds to structured-merge-diff's `Atom`. */
 export interface Shape {
   readonly scalar: Scalar | null
   readonly list: ListShape | null
@@ -12,7 +12,7 @@ export type Scalar = 'numeric' | 'string' | 'boolean' | 'untyped'
 
 export interface ListShape {
   readonly isAtomic: boolean
-  /** Fields that tell elements apart; empty for a set of scalars. Means nothing where it is atomic. */
+  /** Fields that identify an element. Empty for a set of scalars, and unused for atomic lists. */
   readonly keys: readonly string[]
   readonly element: () => Shape | null
 }
@@ -21,24 +21,24 @@ export interface MapShape {
   readonly isAtomic: boolean
   /** Undefined for a field that is not declared. */
   readonly field: (name: string) => FieldShape | undefined
-  /** Of the fields that are not declared; undefined where there may be none. */
+  /** The shape of undeclared fields, or undefined if they are not allowed. */
   readonly rest: (() => Shape | null) | undefined
 }
 
 export interface FieldShape {
-  /** Null for a reference to nothing. */
+  /** Returns null for an unresolved reference. */
   readonly shape: () => Shape | null
   readonly default: unknown
 }
 
-/** A value that no schema describes, taken as a whole. */
+/** A schemaless value that is merged atomically. */
 const untyped: Shape = {
   scalar: 'untyped',
   list: { isAtomic: true, keys: [], element: () => untyped },
   map: { isAtomic: true, field: () => undefined, rest: () => untyped },
 }
 
-/** A value that no schema describes: lists are taken as a whole, objects field by field. */
+/** A schemaless value whose lists are atomic and whose objects are merged by field. */
 const deduced: Shape = {
   scalar: 'untyped',
   list: { isAtomic: true, keys: [], element: () => untyped },
@@ -51,8 +51,8 @@ const wholeNames: ReadonlyMap<string, Shape> = new Map([
 ])
 
 /**
- * Types of a merge out of schemas of OpenAPI v3, made as they are met: schemas refer to each other in
- * circles (kube-openapi’s `schemaconv`).
+ * Converts OpenAPI v3 schemas to shapes, lazily because references can be circular. Source: kube-openapi,
+ * `schemaconv`.
  */
 export class Shapes {
   readonly #schemas: Fields
@@ -62,7 +62,7 @@ export class Shapes {
     this.#schemas = schemas
   }
 
-  /** Null for what no schema is called, and for one that is only a reference. */
+  /** Returns null if the schema does not exist or is only a `$ref`. */
   named(name: string): Shape | null {
     const whole = wholeNames.get(name)
     if (whole !== undefined) return whole
@@ -138,7 +138,7 @@ export class Shapes {
     return preserves || isFree ? () => deduced : undefined
   }
 
-  /** What a schema refers to, with its own word on how maps are merged; or itself. */
+  /** Resolves a reference, applying the referring schema's `x-kubernetes-map-type` override. */
   #reference(schema: Fields, preserves: boolean): Shape | null {
     const name = referenceOf(schema)
     if (name === null) return this.#read(schema, preserves)
@@ -151,7 +151,7 @@ export class Shapes {
   }
 }
 
-/** The last part of what is referred to, by the schema or by the only one of its `allOf`. */
+/** Returns the schema name in `$ref`, or in a single-element `allOf`. */
 function referenceOf(schema: Fields): string | null {
   const all = ownValue(schema, 'allOf')
   const [only] = Array.isArray(all) && all.length === 1 ? all : []

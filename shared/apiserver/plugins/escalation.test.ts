@@ -23,7 +23,7 @@ const rule = (verbs: readonly string[], resources: readonly string[], more: Json
   resources,
   ...more,
 })
-/** Ada holds these rules in namespace shop. */
+/** Creates a cluster that grants these rules to user ada in namespace shop. */
 const holding = (...rules: readonly JsonObject[]) =>
   worldOf(
     ['Role', [{ metadata: { name: 'own', namespace: 'shop' }, rules }]],

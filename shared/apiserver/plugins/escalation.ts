@@ -24,8 +24,8 @@ const everything: readonly RoleRule[] = readRoleRules([
 ])
 
 /**
- * Nobody gives rights that he does not have, unless he may `escalate` the role or `bind` it. It is the
- * storage of roles that asks, before an object is validated. Source: kubernetes, pkg/registry/rbac.
+ * Prevents users from granting permissions they do not have, unless they can `escalate` or `bind` the role.
+ * The RBAC storage layer runs this check before validation. Source: kubernetes, pkg/registry/rbac.
  */
 export const escalation: Gate = {
   plugin,
@@ -49,7 +49,7 @@ export const escalation: Gate = {
   },
 }
 
-/** What the garbage collector writes is let pass. */
+/** Updates that change only garbage collection metadata are exempt. */
 function onlyOwnersChange(object: JsonObject, old: JsonObject): boolean {
   const without = (each: JsonObject): JsonObject =>
     changed(each, 'metadata', metadata => {
@@ -130,7 +130,7 @@ function questionOf(
   return { kind: 'resource', subject: request.user, verb, resource: { ...on, ...rest } }
 }
 
-/** Refuses what gives more than the user has; null where nothing is missing. */
+/** Denies rules that exceed the user's permissions. Returns null if the user has them all. */
 function confirm(
   request: TraceRequest,
   object: JsonObject,
@@ -151,7 +151,7 @@ function confirm(
   const lost = errors === undefined ? '' : `; resolution errors: [${errors}]`
   const who = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
   const why = `${who} is attempting to grant RBAC permissions not currently held:\n${lacking.join('\n')}${lost}`
-  // Here the server takes the name from the object alone.
+  // For this error, the API server reads the name from the object instead of the request.
   const named = { ...request, name: textAt(objectOf(ownValue(object, 'metadata')), 'name') }
   return deniedBy(plugin, named, object, why, { field: 'rules' })
 }

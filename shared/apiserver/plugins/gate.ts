@@ -2,28 +2,25 @@ import type { TraceRequest, TraceStatus, TraceStep, World } from '#shared/apiser
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
-/** What one gate made of a request. */
 export interface GateResult {
   readonly steps: readonly TraceStep[]
-  /** The object as the gate left it: the same one where it changed nothing. */
+  /** The resulting object. Same reference as the input if the plugin changed nothing. */
   readonly object: JsonObject | null
-  /** The status with which it ends the request. */
+  /** The response status, if the plugin denied the request. */
   readonly denied?: TraceStatus
-  /** As in `Warning` headers. */
+  /** Values of the `Warning` response headers. */
   readonly warnings?: readonly string[]
   readonly auditAnnotations?: Readonly<Record<string, string>>
-  /** What was taken for granted, in sentences. */
+  /** User-facing descriptions of the assumptions behind this result. */
   readonly assumptions?: readonly string[]
-  /** What could not be read and would have mattered. */
+  /** Read errors that could affect the result. */
   readonly gaps?: readonly AppErrorBody[]
 }
 
-/** A plugin of the server that is explained from objects of the cluster. */
+/** A built-in admission plugin, simulated from the cluster's objects. */
 export interface Gate {
   /** Name of the plugin, as in `--enable-admission-plugins`. */
   readonly plugin: string
-  /**
-   * @param object the object as the chain has it now; null for a delete
-   */
+  /** @param object The object after earlier mutations, or null for a delete. */
   readonly run: (request: TraceRequest, object: JsonObject | null, world: World) => GateResult
 }

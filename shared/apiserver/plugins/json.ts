@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
 
-/** The object with a field set to another value. */
+/** Returns a copy of the object with one field set. */
 export function withField(object: JsonObject, name: string, value: Json): JsonObject {
   const copy: Record<string, Json> = Object.create(null)
   for (const [key, entry] of Object.entries(object)) copy[key] = entry
@@ -8,7 +8,7 @@ export function withField(object: JsonObject, name: string, value: Json): JsonOb
   return copy
 }
 
-/** The object with `metadata` or `spec` changed, which need not be there; itself where nothing changes. */
+/** Immutably updates a nested object, which may be absent. Returns the input if unchanged. */
 export function changed(
   object: JsonObject,
   part: string,
@@ -24,7 +24,7 @@ export function booleanAt(object: JsonObject, name: string): boolean | undefined
   return typeof value === 'boolean' ? value : undefined
 }
 
-/** The whole number at a field; null for another type. */
+/** Returns null if the field is not an integer. */
 export function integerAt(object: JsonObject, name: string): number | null {
   const value = ownValue(object, name)
   if (typeof value === 'bigint') return Number(value)

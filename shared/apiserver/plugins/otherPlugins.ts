@@ -2,12 +2,12 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 
 interface OtherPlugin {
   readonly plugin: string
-  /** `group/resource` or `group/resource/subresource` of the requests that it looks at. */
+  /** The requests that the plugin handles, as `group/resource[/subresource]`. */
   readonly on: readonly string[]
   readonly does: string
 }
 
-/** On by default, and not computed here. */
+/** Plugins that are enabled by default but not simulated. */
 const onByDefault: readonly OtherPlugin[] = [
   {
     plugin: 'CertificateApproval',
@@ -41,7 +41,7 @@ const onByDefault: readonly OtherPlugin[] = [
   },
 ]
 
-/** What is taken for granted of the plugins that no gate explains, in sentences. */
+/** Describes the trace's assumptions about plugins that are not simulated. */
 export function assumedPlugins(request: TraceRequest): readonly string[] {
   const { group, resource } = request.resource
   const target = `${group}/${resource}${request.subresource === '' ? '' : `/${request.subresource}`}`

@@ -5,13 +5,12 @@ import { refused } from './statuses.ts'
 
 type Extras = Partial<Pick<TraceStep, 'name' | 'field' | 'status' | 'param'>>
 
-/** A step of a built-in plugin, which is unknown with certainty or predicted. */
 export function stepOf(plugin: string, outcome: StepOutcome, reason: string, extras: Extras = {}): TraceStep {
   const certainty = outcome === 'unknown' ? 'unknown' : 'predicted'
   return { phase: 'builtIn', kind: plugin, name: '', round: 0, outcome, certainty, reason, ...extras }
 }
 
-/** The plugin has nothing to do with the request. */
+/** The result for a request that the plugin does not handle. */
 export const unconcerned = (object: JsonObject | null): GateResult => ({ steps: [], object })
 
 export function passed(
@@ -27,7 +26,7 @@ export function mutated(plugin: string, object: JsonObject, reason: string, extr
   return { steps: [stepOf(plugin, 'mutated', reason, extras)], object }
 }
 
-/** Ends the request with a status of its own. */
+/** Denies the request with a custom status. */
 export function endedBy(
   plugin: string,
   object: JsonObject | null,
@@ -38,7 +37,7 @@ export function endedBy(
   return { steps: [stepOf(plugin, 'denied', reason, { ...extras, status: denied })], object, denied }
 }
 
-/** Ends the request with the server's 403, which says why. */
+/** Denies the request with the API server's standard 403 response. */
 export function deniedBy(
   plugin: string,
   request: TraceRequest,
@@ -49,7 +48,7 @@ export function deniedBy(
   return endedBy(plugin, object, refused(request, object, why), sentence(why), extras)
 }
 
-/** What decides is not known: it is being read, or may not be read. */
+/** The result when required objects are still loading or cannot be read. */
 export function notKnown(
   plugin: string,
   object: JsonObject | null,
@@ -63,7 +62,7 @@ export function notKnown(
   }
 }
 
-/** Only kind, operation and namespace are chosen, and the plugin looks into the object. */
+/** The result when the plugin needs the object's content but the trace has no object. */
 export function dependsOnContent(plugin: string, object: JsonObject | null, what: string): GateResult {
   return { steps: [stepOf(plugin, 'unknown', `${what}. Provide an object to evaluate this step.`)], object }
 }
@@ -73,7 +72,7 @@ const sentence = (text: string): string => {
   return /[.!?]$/.test(upper) ? upper : `${upper}.`
 }
 
-/** A request on the resource of a group; `resource/sub` for a subresource. */
+/** To match a subresource, pass `resource/subresource`. */
 export function isRequestOn(request: TraceRequest, group: string, resource: string): boolean {
   const combined =
     request.subresource === ''

@@ -6,7 +6,7 @@ export function groupResource(resource: { readonly group: string; readonly resou
   return resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
 }
 
-/** `<resource> "<name>" is forbidden: …` as the server words a refusal; without the name where it is empty. */
+/** Builds the API server's `<resource> "<name>" is forbidden: …` status. Omits an empty name. */
 export function forbidden(
   resource: { readonly group: string; readonly resource: string },
   name: string,
@@ -21,8 +21,8 @@ export function forbidden(
 }
 
 /**
- * A refusal of an admission plugin: named after the request, else after the object, as a generated name is
- * not there yet. Source: apiserver, pkg/admission/errors.go.
+ * Builds an admission plugin's 403. The name falls back to the object's metadata because a generated name is
+ * not assigned yet. Source: apiserver, pkg/admission/errors.go.
  */
 export function refused(request: TraceRequest, object: JsonObject | null, why: string): TraceStatus {
   return forbidden(request.resource, nameOf(request, object), why)
@@ -34,7 +34,6 @@ function nameOf(request: TraceRequest, object: JsonObject | null): string {
   return stringOf(metadata.name) || stringOf(metadata.generateName) || 'Unknown'
 }
 
-/** `namespaces "x" not found`. */
 export function notFound(
   resource: { readonly group: string; readonly resource: string },
   name: string,

@@ -3,16 +3,15 @@ import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import type { World } from './types.ts'
 
 export interface DefinitionFound {
-  /** Of the CustomResourceDefinition. */
+  /** The CRD's name. */
   readonly name: string
   readonly definition: KubeObject | undefined
-  /** There is none, for sure: the resource is served by an API server of its own. */
+  /** True if the CRD definitely does not exist, which means that an aggregated API serves the resource. */
   readonly isAbsent: boolean
-  /** Why it is not known whether there is one; empty where it is. */
+  /** Why the lookup was inconclusive. Empty otherwise. */
   readonly why: string
 }
 
-/** The definition of a custom resource. */
 export function customDefinition(
   resource: Pick<GroupVersionResource, 'group' | 'resource'>,
   world: World,

@@ -1,18 +1,18 @@
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
-/** What discovery says, and which groups it could not tell about. */
+/** The result of API discovery. */
 export interface Served {
   readonly resources: readonly ResourceInfo[]
-  /** Groups whose discovery failed: nothing can be said of their kinds. */
+  /** Groups whose discovery failed, so their kinds are unknown. */
   readonly failedGroups: ReadonlySet<string>
-  /** True for a dump, which may lack the definitions of kinds that the cluster has. */
+  /** True for a snapshot, which may be missing some of the cluster's CRDs. */
   readonly isPartial?: boolean
   /** True for a snapshot that is assumed to be the whole cluster. */
   readonly isComplete?: boolean
 }
 
-// Groups of Kubernetes itself have no dot, or end in `.k8s.io` and are not those of SIG projects
-// installed as custom resources; of the latter only the well-known ones matter here.
+// Built-in groups have no dot or are listed here. The `.k8s.io` suffix is not enough, because SIG projects
+// use it for CRDs.
 export function isCustomGroup(group: string): boolean {
   if (!group.includes('.')) return false
   return !/^(admissionregistration|apiextensions|apiregistration|apps|authentication|authorization|autoscaling|batch|certificates|coordination|discovery|events|flowcontrol\.apiserver|internal\.apiserver|networking|node|policy|rbac\.authorization|resource|scheduling|storage|storagemigration)\.k8s\.io$/.test(

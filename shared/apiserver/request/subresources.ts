@@ -1,8 +1,8 @@
 import { fieldsOf, type GroupVersionKind, type KubeObject } from '#shared/kube/index.ts'
 
 /**
- * Groups and versions of kinds that subresources of other groups take; discovery as it is kept has their names
- * alone. Source: kubernetes, pkg/registry.
+ * Subresource kinds whose group or version can differ from the parent's. Cached discovery data has only their
+ * names. Upstream: kubernetes, pkg/registry.
  */
 const foreignKinds: ReadonlyMap<string, { readonly group: string; readonly version: string }> = new Map([
   ['Scale', { group: 'autoscaling', version: 'v1' }],
@@ -17,7 +17,7 @@ const foreignKinds: ReadonlyMap<string, { readonly group: string; readonly versi
   ['NodeProxyOptions', { group: '', version: 'v1' }],
 ])
 
-/** The kind of what is sent to a subresource of a resource; the resource's own where discovery names none. */
+/** Returns the kind of a subresource's request body. Defaults to the parent's kind. */
 export function subresourceKind(own: GroupVersionKind, kind: string): GroupVersionKind {
   const { group, version } = own
   if (kind === '' || kind === own.kind) return { group, version, kind: own.kind }
@@ -25,8 +25,8 @@ export function subresourceKind(own: GroupVersionKind, kind: string): GroupVersi
 }
 
 /**
- * Built-in resources of which a PUT makes an object that is not there
- * (`AllowCreateOnUpdate` of the strategies in kubernetes/pkg/registry).
+ * Built-in resources for which a PUT creates a missing object. Upstream: `AllowCreateOnUpdate` in
+ * kubernetes/pkg/registry.
  */
 const creating = new Set([
   '/endpoints',
@@ -45,7 +45,7 @@ export function createsOnUpdate(of: { readonly group: string; readonly resource:
   return creating.has(`${of.group}/${of.resource}`)
 }
 
-/** What a workload shows at `scale`. */
+/** Builds a workload's `scale` subresource. */
 export function scaleOf(object: KubeObject): Readonly<Record<string, unknown>> {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
   const [spec, status] = [fieldsOf(object.spec), fieldsOf(object.status)]

@@ -4,7 +4,7 @@ import type { GroupVersionKind, JsonObject, Known, WantedObjects } from '#shared
 import type { AuthorizationLookup, AuthorizationQuestion, Subject } from '#shared/rbac/request.ts'
 import type { Served } from './served.ts'
 
-/** A request to the API server whose way through admission is asked for. */
+/** An API request to trace through admission. */
 export interface TraceRequest {
   readonly operation: Operation
   /** Verb of the request, for authorization: `create`, `update`, `patch`, `delete`, `get`, … */
@@ -13,26 +13,23 @@ export interface TraceRequest {
   readonly kind: GroupVersionKind
   /** Empty for the resource itself. */
   readonly subresource: string
-  /** Empty for what is in no namespace. A request on a Namespace carries its own name. */
+  /** Empty for cluster-scoped objects. For a Namespace, its own name. */
   readonly namespace: string
-  /** Name in the URL, or of the object; empty under `generateName` and for a collection. */
+  /** From the URL or the object. Empty with `generateName` and for collections. */
   readonly name: string
-  /** As sent; null for a delete. */
+  /** The submitted object, or null for a delete. */
   readonly object: JsonObject | null
-  /** As stored; null for a create. */
+  /** The stored object, or null for a create. */
   readonly oldObject: JsonObject | null
-  /** CreateOptions and their like; null where none are known. */
+  /** CreateOptions, UpdateOptions and so on. Null if unknown. */
   readonly options: JsonObject | null
   readonly user: Subject
   readonly dryRun: boolean
-  /**
-   * False where only kind, operation and namespace are chosen: `object` is a bare frame then, and what
-   * depends on its content is unknown.
-   */
+  /** If false, `object` is a placeholder and steps that depend on its content are unknown. */
   readonly isObjectKnown: boolean
 }
 
-/** What is known of a schema. `none`: the server publishes none for the kind. */
+/** `none` means that the API server publishes no schema for the kind. */
 export type SchemaKnown =
   | { readonly state: 'known'; readonly root: string; readonly schemas: Readonly<Record<string, unknown>> }
   | { readonly state: 'loading' }
@@ -40,21 +37,21 @@ export type SchemaKnown =
   | { readonly state: 'none' }
 
 /**
- * What a trace may ask for. Everything answers at once: what is not there yet answers `loading` or
- * `undefined`, is fetched by whoever holds the world, and the trace is computed again.
+ * Synchronous access to cluster data. Data that is not loaded yet is reported as `loading` or `undefined`,
+ * and the caller fetches it and traces again.
  */
 export interface World {
-  /** Minor of the server's release, e.g. 36. */
+  /** The API server's minor version, such as 36. */
   readonly minor: number
   readonly served: Served
   /** Milliseconds since the epoch. */
   readonly now: number
   objects(wanted: WantedObjects): Known
-  /** OpenAPI v3 of a kind, `root` naming its entry in `schemas`. */
+  /** The kind's OpenAPI v3 schema. `root` is its key in `schemas`. */
   schema(kind: GroupVersionKind): SchemaKnown
-  /** Answers of an authorizer, with where they come from in their reason. */
+  /** Each decision's reason names its source. */
   readonly authorize: AuthorizationLookup
-  /** What a webhook answers; `null` where it cannot be known from here. */
+  /** Returns null if the response is unknown. */
   readonly webhookAnswer: (call: WebhookCall) => WebhookAnswer | null
 }
 
@@ -64,23 +61,21 @@ export type Dependency =
   | { readonly type: 'schema'; readonly kind: GroupVersionKind }
   | { readonly type: 'authorization'; readonly question: AuthorizationQuestion }
 
-/** One call of a webhook. */
 export interface WebhookCall {
   readonly phase: 'mutating' | 'validating'
   readonly configuration: string
   readonly webhook: string
   /** Position in its configuration. */
   readonly index: number
-  /** 0, or 1 when it is called again. */
+  /** 0 for the first call, 1 for a reinvocation. */
   readonly round: number
-  /** Kind and resource of the review, which an equivalent match may have converted. */
+  /** The kind and resource in the AdmissionReview. An equivalent match may have converted them. */
   readonly kind: GroupVersionKind
   readonly resource: GroupVersionResource
   readonly object: JsonObject | null
   readonly oldObject: JsonObject | null
 }
 
-/** What came of a call. */
 export type WebhookAnswer =
   | {
       readonly type: 'answered'
@@ -93,7 +88,7 @@ export type WebhookAnswer =
       readonly warnings?: readonly string[]
       readonly auditAnnotations?: Readonly<Record<string, string>>
     }
-  /** The call failed: no connection, a timeout, an answer that is no review. */
+  /** A connection error, timeout or invalid AdmissionReview. */
   | { readonly type: 'failed'; readonly message: string }
 
 export type Phase =
@@ -106,29 +101,28 @@ export type Phase =
   | 'builtIn'
 
 export type StepOutcome =
-  /** Its rules or selectors do not take the request. */
+  /** The rules or selectors do not match the request. */
   | 'notMatched'
-  /** A match condition is false, an error is ignored, or something before it ended the request. */
+  /** A match condition is false or has an ignored error, or an earlier step denied the request. */
   | 'skipped'
-  /** A webhook that is called and whose answer is not known. */
+  /** The webhook is called, but its response is unknown. */
   | 'called'
   | 'passed'
   | 'warned'
   | 'audited'
   | 'denied'
   | 'mutated'
-  /** It failed and the failure ends nothing, by its failure policy. A failure that ends the request is `denied`. */
+  /** A failure ignored by `failurePolicy`. A failure that stops the request is `denied`. */
   | 'error'
   | 'unknown'
 
 export type Certainty = 'predicted' | 'observed' | 'unknown'
 
-/** One step of a request's way. */
 export interface TraceStep {
   readonly phase: Phase
   /** API kind behind the step, or the name of the built-in plugin, e.g. `LimitRanger`. */
   readonly kind: string
-  /** Policy, configuration, or what decided (a role, a quota); empty where nothing has a name. */
+  /** The name of the policy, configuration, role or quota. Empty if there is none. */
   readonly name: string
   /** Name of the webhook within its configuration. */
   readonly webhook?: string
@@ -139,40 +133,40 @@ export interface TraceStep {
   readonly round: number
   readonly outcome: StepOutcome
   readonly certainty: Certainty
-  /** A sentence: what decided and why. */
+  /** User-facing explanation of the outcome. */
   readonly reason: string
   /** For a webhook with an unknown response: why it is called. Stays true after a dry run. */
   readonly matchReason?: string
   /** For authorization: the user who makes the request. */
   readonly access?: { readonly user: string }
-  /** Field that decided, of the configuration or policy, e.g. `webhooks[0].namespaceSelector`. */
+  /** The field that determined the outcome, such as `webhooks[0].namespaceSelector`. */
   readonly field?: string
-  /** The status with which it ended the request. */
+  /** The response status, if this step denied the request. */
   readonly status?: TraceStatus
   readonly failurePolicy?: string
-  /** Seconds; of webhooks. */
+  /** Webhooks only. */
   readonly timeoutSeconds?: number
-  /** Of policies: what the binding does with a failed validation. */
+  /** For policies: the binding's `validationActions`. */
   readonly actions?: readonly string[]
-  /** Indexes into `Trace.objects` of the object before and after, where the step changed it. */
+  /** If the step changed the object: indexes of both versions in `Trace.objects`. */
   readonly change?: {
     readonly before: number
     readonly after: number
-    /** Names of the steps of which one or several made it, where it is not known which; the last of them carries it. */
+    /** The candidate steps, if it is unknown which made the change. Set on the last of them. */
     readonly among?: readonly string[]
   }
   readonly expressions?: readonly ExpressionTrace[]
   /** One entry for each validation that is false or has an error. */
   readonly evidence?: readonly Evidence[]
-  /** What follows from each answer that it may give, where it is not known. */
+  /** The possible outcomes, if the webhook's response is unknown. */
   readonly branches?: readonly Branch[]
-  /** True where something before it ended the request: it would not be reached. */
+  /** True if an earlier step denied the request. */
   readonly isNotReached?: boolean
   /** On a schema step: the kind's own validation rules are not modeled, so the API server may still reject the object. */
   readonly isUnmodeled?: true
   /** On a passed ResourceQuota step: the quota with this request added to its usage. */
   readonly chargedQuota?: JsonObject
-  /** Resource of the match where an equivalent version was matched, e.g. `autoscaling/v1 horizontalpodautoscalers`. */
+  /** The equivalent resource that matched, such as `autoscaling/v1 horizontalpodautoscalers`. */
   readonly matchedAs?: string
   /** On a Kyverno or Gatekeeper webhook: one step for each rule or constraint that the webhook runs. */
   readonly children?: readonly TraceStep[]
@@ -193,9 +187,8 @@ export interface PolicyOrigin {
   readonly field: string
 }
 
-/** One expression that was evaluated. */
 export interface ExpressionTrace {
-  /** Where it stands, e.g. `spec.validations[0].expression`. */
+  /** A path such as `spec.validations[0].expression`. */
   readonly field: string
   readonly source: string
   /** The value as text, the error, or why it is not known. */
@@ -203,9 +196,9 @@ export interface ExpressionTrace {
     | { readonly type: 'value'; readonly text: string }
     | { readonly type: 'error'; readonly message: string }
     | { readonly type: 'unknown'; readonly why: string }
-  /** Units of cost; absent where nothing ran. */
+  /** The CEL cost. Absent if the expression was not evaluated. */
   readonly cost?: number
-  /** Sub-expressions that decided, with their values, e.g. `object.spec.replicas (7) <= 5`. */
+  /** The source annotated with values, such as `object.spec.replicas (7) <= 5`. */
   readonly explanation?: string
   /** Set when the expression is false and only compares a field with a field or literal. Secret values are masked. */
   readonly comparison?: { readonly left: string; readonly operator: string; readonly right: string }
@@ -225,23 +218,22 @@ export interface Evidence {
 }
 
 export interface Branch {
-  /** e.g. `it allows`, `it denies`, `it cannot be reached`. */
+  /** A condition such as `the webhook denies the request`. */
   readonly when: string
   readonly then: string
 }
 
 export interface TraceStatus {
-  /** Of HTTP; 0 where the server drops the connection without an answer. */
+  /** The HTTP status code, or 0 if the API server drops the connection. */
   readonly code: number
   readonly reason: string
   readonly message: string
-  /** `details.causes`; absent where the server gives none, or they are not known. */
+  /** From `details.causes`. Absent if there are none or they are unknown. */
   readonly causes?: readonly StatusCause[]
 }
 
-/** One of several reasons for a status. */
 export interface StatusCause {
-  /** e.g. `FieldValueInvalid`; policies give none. */
+  /** For example `FieldValueInvalid`. Policies do not set it. */
   readonly reason?: string
   readonly message: string
   readonly field?: string
@@ -249,33 +241,29 @@ export interface StatusCause {
 
 export type Verdict = 'allowed' | 'denied' | 'unknown' | 'incomplete'
 
-/** The whole way of one request. */
 export interface Trace {
   readonly verdict: Verdict
-  /** The answer of the server; null where it is not known, or allowed. */
+  /** The error response. Null if the request is allowed or the response is unknown. */
   readonly status: TraceStatus | null
   readonly steps: readonly TraceStep[]
-  /** As in `Warning` headers. */
+  /** Values of the `Warning` response headers. */
   readonly warnings: readonly string[]
   readonly auditAnnotations: Readonly<Record<string, string>>
-  /** The object as sent, and as each change left it; the last is what would be stored, as far as it is known. */
+  /** The submitted object, then the result of each change. The last one would be stored. */
   readonly objects: readonly (JsonObject | null)[]
-  /** What is taken for granted, in sentences: built-in plugins, defaults that are not static, … */
+  /** User-facing descriptions of the assumptions behind this trace. */
   readonly assumptions: readonly string[]
-  /** What could not be read: verb, resource and scope. Not empty makes an otherwise certain verdict `incomplete`. */
+  /** Read errors. Any gap turns an otherwise certain verdict into `incomplete`. */
   readonly gaps: readonly AppErrorBody[]
-  /**
-   * Since when something that it was computed from is not current: the connection is lost. Milliseconds
-   * since the epoch; absent where all is current.
-   */
+  /** When the input data became stale, in milliseconds since the epoch. Absent if it is current. */
   readonly staleSince?: number
-  /** What is still being fetched; the trace is whole when there is none. */
+  /** Data that is still loading. The trace is final when this is empty. */
   readonly wishes: readonly Dependency[]
   /** For a workload that is not denied: the trace of the Pod that its controller would create. */
   readonly pods?: Trace
 }
 
-/** How webhooks are taken whose answer cannot be known. */
+/** The response to assume for webhooks. */
 export type AssumeWebhooks = 'allow' | 'deny' | 'unknown'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'

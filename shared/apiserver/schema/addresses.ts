@@ -1,6 +1,5 @@
-/** Addresses of networks as Go’s `net` reads them, or as it did when it still took leading zeros. */
+/** Validates addresses like Go's `net` package, whose older versions allowed leading zeros. */
 
-/** Four numbers up to 255. @param isSloppy whether leading zeros are taken */
 function isDotted(text: string, isSloppy: boolean): boolean {
   const parts = text.split('.')
   return (
@@ -25,7 +24,6 @@ function isColoned(text: string, isSloppy: boolean): boolean {
   return halves.length === 2 ? count < 8 : count === 8
 }
 
-/** @param isSloppy whether leading zeros are taken */
 export const isAddress = (text: string, isSloppy: boolean): boolean =>
   text.includes(':') ? isColoned(text, isSloppy) : isDotted(text, isSloppy)
 
@@ -36,7 +34,7 @@ export function isNetwork(text: string): boolean {
   return isAddress(address, true) && /^\d+$/.test(bits) && Number(bits) <= (address.includes(':') ? 128 : 32)
 }
 
-/** 6, 8 or 20 bytes, by colons, dashes or in fours by dots. */
+/** Accepts 6, 8 or 20 bytes, as hex pairs joined by `:` or `-`, or hex quads joined by `.`. */
 export function isHardwareAddress(text: string): boolean {
   const byPairs = /^[0-9a-fA-F]{2}(?:([:-])[0-9a-fA-F]{2}(?:\1[0-9a-fA-F]{2})*)$/.test(text)
   if (byPairs) return [6, 8, 20].includes((text.length + 1) / 3)

@@ -12,11 +12,11 @@ import { readStructural, type Structural } from './structural.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean
-  /** As stored; of updates. */
+  /** The stored object, for updates. */
   readonly old?: JsonObject | null
   /** Empty for the object itself. */
   readonly subresource?: string
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   readonly minor?: number
 }
 
@@ -40,7 +40,7 @@ export function validateAgainst(
   ]
 }
 
-/** @param untouched the part that such a write does not change: it is as stored, and not looked at */
+/** @param ignoredField The top-level field that this write cannot change. */
 function fieldProblems(schema: Structural, object: JsonObject, untouched: string): readonly FieldProblem[] {
   const rest = Object.fromEntries(
     Object.entries(object).filter(([name]) => name !== 'metadata' && name !== untouched),
@@ -64,7 +64,7 @@ function* problemsOf(
   }
   if (!isMapping(value)) {
     const values = ownValue(schema.json, 'enum')
-    // Empty texts are those that were not given.
+    // An empty string counts as unset.
     if (!Array.isArray(values) || typeof value !== 'string' || value === '' || values.includes(value)) return
     yield notSupported(path, value, values.filter(one => typeof one === 'string' && one !== '').sort())
     return
@@ -77,7 +77,7 @@ function* problemsOf(
   }
 }
 
-/** Fields that schemas call required only because they are always written, if empty. */
+/** Fields that schemas mark as required only because they are always serialized, even if empty. */
 const written: ReadonlySet<string> = new Set([
   ...['apiVersion', 'kind', 'metadata', 'serviceName', 'endpoints', 'rules', 'podSelector', 'template'],
   ...['podManagementPolicy', 'revision', 'value', 'current', 'message', 'lastTransitionTime', 'spec'],
@@ -90,7 +90,7 @@ function* missingFields(schema: Fields, value: Fields, path: string): Generator<
     if (typeof name !== 'string' || written.has(name)) continue
     const member = isMapping(properties) ? ownValue(properties, name) : undefined
     const type = isMapping(member) ? ownValue(member, 'type') : undefined
-    // A number or a boolean that is missing is zero or false, which may be meant.
+    // A missing number or boolean decodes to zero or false, which may be valid.
     if (type === 'integer' || type === 'number' || type === 'boolean') continue
     const field = ownValue(value, name)
     const isMissing =
@@ -111,11 +111,11 @@ function ruleProblems(
 
 interface Published {
   readonly schema: Structural
-  /** Null for a schema without any. */
+  /** Null if the schema has no validation rules. */
   readonly rules: RuleTree | null
 }
 
-/** Schemas of a world are the same objects from one trace to the next. */
+/** Schema objects are stable across traces, so they can be cache keys. */
 const known = new WeakMap<object, Map<string, Published>>()
 
 function readPublished({ root, schemas }: SchemaSet, minor: number): Published {
@@ -126,7 +126,7 @@ function readPublished({ root, schemas }: SchemaSet, minor: number): Published {
   if (before !== undefined) return before
   const resolve = (reference: string): unknown =>
     ownValue(schemas, reference.slice(reference.lastIndexOf('/') + 1))
-  // By its reference, so that it has its name.
+  // Load through a `$ref` so that the schema keeps its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null
   const read = { schema, rules }

@@ -17,18 +17,17 @@ import { isOfFormat, knownFormat } from './formats.ts'
 import { checkNumber, isAlmostWhole } from './numbers.ts'
 import { matches, patternFault } from './patterns.ts'
 
-/** Release whose library looks at the ranges of formats of numbers. */
+/** The minor version that added range checks for numeric formats. */
 const rangesSince = 36
 
 export interface CheckOptions {
-  /** Minor of the server’s release: newer ones know more formats. */
+  /** The API server's minor version, which determines the supported formats. */
   readonly minor: number
 }
 
 /**
- * Checks a value against a schema as the server’s library does (kube-openapi’s `validation/validate`).
- *
- * @param correlation the value beside its old one: failures of what did not change are forgiven
+ * Validates a value like kube-openapi's `validation/validate`.
+ * @param correlation Links to the old value, so that errors in unchanged values are ratcheted.
  */
 export function check(
   schema: Fields,
@@ -80,7 +79,7 @@ class Check {
       this.#step(this.#enumFailure(), 0)
       return found
     }
-    // Each part that applies counts once more, whether it holds or not.
+    // Each applicable validator adds to the match count, whether or not it passes.
     if (this.#types.length > 0 || this.#format !== '') this.#step(this.#typeFailure(), 2, 1)
     found.merge(checkCombinations(this.#schema, this.#path, branch => this.#branch(branch)))
     found.held += 1
@@ -110,7 +109,7 @@ class Check {
     this.#found.held += failure === null ? heldIfGood : heldIfBad
   }
 
-  /** Branches know nothing of the old value. */
+  /** Ratcheting does not apply inside `anyOf`, `oneOf`, `allOf` and `not`. */
   #branch(schema: Fields): Findings {
     return check(schema, this.#value, this.#path, this.#options, null, this.#depth + 1)
   }
@@ -132,7 +131,7 @@ class Check {
     const isTextOrList = typeof value === 'string' || Array.isArray(value)
     if (!isTextOrList && this.#format !== '' && !isFine && format !== this.#format)
       return typeFailure(this.#path, this.#format, format)
-    // A list passes for a text with a format: the library takes both for bytes.
+    // kube-openapi accepts a list for a string with a format, because it treats both as bytes.
     if (!has('number') && !has('integer') && this.#format !== '' && isTextOrList) return null
     return isFine ? null : typeFailure(this.#path, this.#types.join(','), type)
   }
@@ -210,7 +209,7 @@ class Check {
     }
   }
 
-  /** Kind and version of the whole are not seen as they were stored. */
+  /** The root `kind` and `apiVersion` are never ratcheted. */
   #correlated(name: string): Correlation | null {
     if (this.#path === '' && (name === 'kind' || name === 'apiVersion')) return null
     return this.#correlation?.key(name) ?? null
@@ -241,7 +240,7 @@ function typeOf(value: unknown): readonly [type: string, format: string] {
   return ['object', '']
 }
 
-/** Values are compared after Go’s conversions: numbers lose their fractions, and are characters for texts. */
+/** Mimics Go's conversions: floats truncate to integers, and integers convert to characters. */
 function isEnumValue(value: unknown, one: unknown): boolean {
   if (one === null || value === null || value === undefined) return false
   if (typeof value === 'number' && typeof one === 'number')

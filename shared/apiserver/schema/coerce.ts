@@ -10,7 +10,7 @@ export interface Coerced {
   readonly problems: readonly FieldProblem[]
 }
 
-/** Reads the metadata of resources inside a resource as the server does (`schema/objectmeta/algorithm.go`). */
+/** Coerces the metadata of embedded resources. Source: `schema/objectmeta/algorithm.go`. */
 export function coerceEmbedded(object: Json, schema: Structural): Coerced {
   const problems: FieldProblem[] = []
   const value = coerced(object, schema, '', problems, 0)

@@ -28,7 +28,7 @@ function branches(schema: Fields, name: string): readonly Fields[] {
   return Array.isArray(listed) ? listed.filter(isMapping) : []
 }
 
-/** The one in which most checks held, the first of equals. */
+/** Returns the result with the highest match count. The first one wins a tie. */
 function closest(results: readonly Findings[]): Findings | null {
   return results.reduce<Findings | null>(
     (best, result) => (best === null || result.held > best.held ? result : best),
@@ -62,7 +62,7 @@ function oneOf(results: readonly Findings[], path: string, found: Findings): voi
   }
   const says = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
   found.add(wholeFailure(`${quote(path)} must validate one and only one schema (oneOf). ${says}`))
-  // Where several hold, the failures of the others are not told.
+  // If several branches are valid, errors from the other branches are not reported.
   const best = valid.length === 0 ? closest(results) : null
   if (best !== null) found.merge(best)
 }

@@ -2,7 +2,7 @@ import { deepest, isInt64, sameJson } from '#shared/apiserver/go/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
-/** A value beside the old one in its place, as far as a schema tells which that is (`pkg/cel/common/equality.go`). */
+/** Pairs a value with its old value for ratcheting. Source: `pkg/cel/common/equality.go`. */
 export class Correlation {
   readonly value: unknown
   readonly old: unknown
@@ -19,7 +19,7 @@ export class Correlation {
     this.#depth = depth
   }
 
-  /** Whether nothing has changed. Elements of a map-like list may change places. */
+  /** Whether the value is unchanged. Element order is ignored in lists of type `map`. */
   get isSame(): boolean {
     this.#isSame ??= this.#compare()
     return this.#isSame
@@ -42,7 +42,7 @@ export class Correlation {
     return sameJson(value, old)
   }
 
-  /** Null where there is no such field on both sides. */
+  /** Returns null unless both values have the field. */
   key(name: string): Correlation | null {
     return this.#child(name, () => {
       if (!isMapping(this.value) || !isMapping(this.old)) return null
@@ -54,7 +54,7 @@ export class Correlation {
     })
   }
 
-  /** Null where no old element is the same one; those of sets and atomic lists never are. */
+  /** Returns null if no old element has the same key. Sets and atomic lists never correlate. */
   index(index: number): Correlation | null {
     return this.#child(index, () => {
       if (!Array.isArray(this.value) || !Array.isArray(this.old) || this.#schema.items === null) return null
@@ -77,7 +77,7 @@ export class Correlation {
   }
 }
 
-/** Elements by their keys; of several with the same keys the first. */
+/** The first element wins if keys are duplicated. */
 export function byKey(list: readonly unknown[], keys: readonly string[]): ReadonlyMap<string, unknown> {
   const found = new Map<string, unknown>()
   for (const element of list) {
@@ -87,7 +87,7 @@ export function byKey(list: readonly unknown[], keys: readonly string[]): Readon
   return found
 }
 
-/** Null for what is no element of such a list. */
+/** Returns null unless the element is an object with a scalar in every key field. */
 export function keyOf(element: unknown, keys: readonly string[]): string | null {
   if (!isMapping(element) || keys.length === 0) return null
   const parts: string[] = []

@@ -2,7 +2,7 @@ import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import type { FieldProblem } from './problem.ts'
 import type { RuleOutcome } from './rules.ts'
 
-/** How versions of a custom resource become each other. */
+/** The CRD's conversion strategy. */
 export type Conversion = 'None' | 'Webhook'
 
 export interface Stored {
@@ -10,7 +10,7 @@ export interface Stored {
   readonly problem?: FieldProblem
 }
 
-/** A kind as one version of a CustomResourceDefinition defines it. */
+/** One version of a CRD. */
 export interface CustomKind {
   readonly kind: GroupVersionKind
   readonly isNamespaced: boolean
@@ -18,29 +18,29 @@ export interface CustomKind {
   readonly conversion: Conversion
   /** Names of all versions, served or not. */
   readonly versions: readonly string[]
-  /** With which the server warns of every request in this version; null where it does not. */
+  /** The deprecation warning for this version, or null. */
   readonly deprecation: string | null
-  /** As the server reads what was sent: fields that are unknown dropped, defaults filled in. */
+  /** Decodes a request body: prunes unknown fields and applies defaults. */
   pruneAndDefault(object: JsonObject): {
     readonly object: JsonObject
     readonly problems: readonly FieldProblem[]
   }
-  /** As the server takes over what a mutation left: defaults filled in, everything else as it is. */
+  /** Applies defaults without pruning, as the API server does after a mutation. */
   withDefaults(object: JsonObject): JsonObject
   /**
-   * As it comes back from where it is stored, in the version that is stored: what that does not have is gone,
-   * and metadata of wrong types. A problem where it cannot be converted to that version.
+   * Simulates writing to and reading from storage, which drops malformed metadata and fields that the storage
+   * version lacks. Reports a problem if conversion fails.
    */
   stored(object: JsonObject): Stored
   /**
-   * As the strategy prepares it: a write to the status keeps the rest as stored, and the other way round;
-   * what only the server writes in the metadata is as stored.
+   * Restores server-managed metadata from the old object. A status write changes only the status, and any
+   * other write preserves it.
    */
   prepare(object: JsonObject, old: JsonObject | null, subresource: string): JsonObject
-  /** Metadata, schema and lists, without the rules. */
+  /** Validates metadata, schema and list types, but not CEL rules. */
   validate(object: JsonObject, old: JsonObject | null, subresource?: string): RuleOutcome
-  /** Rules of `x-kubernetes-validations`; the server asks them where `validate` finds nothing that blocks. */
+  /** Evaluates `x-kubernetes-validations` rules. */
   validateRules(object: JsonObject, old: JsonObject | null): RuleOutcome
-  /** Both, as the server does it. */
+  /** Runs `validate`, then `validateRules` unless there are blocking errors. */
   validateAll(object: JsonObject, old: JsonObject | null, subresource?: string): RuleOutcome
 }

@@ -25,14 +25,14 @@ export interface CustomResourceOptions {
   readonly versions: readonly string[]
   readonly deprecation: string | null
   readonly schema: Structural
-  /** Of the version that is stored, where that is another one and its schema decides; null where not. */
+  /** The storage version's schema. Null if this is the storage version or a webhook converts it. */
   readonly storage: Structural | null
-  /** Of definitions that were once written in a version that knew no pruning. */
+  /** Set for legacy CRDs that were created without pruning. */
   readonly preservesUnknown: boolean
   readonly minor: number
 }
 
-/** What keeps the server from asking the rules. */
+/** Error types that make the API server skip CEL rules. */
 const blocking: ReadonlySet<FieldProblem['reason']> = new Set([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -44,7 +44,7 @@ const blocking: ReadonlySet<FieldProblem['reason']> = new Set([
 const notAsked =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-/** Reads, prepares and checks objects of a custom kind as the server’s strategies do (`registry/customresource`). */
+/** Decodes, prepares and validates custom resources. Source: `registry/customresource`. */
 export class CustomResource implements CustomKind {
   readonly #options: CustomResourceOptions
   readonly #rules: RuleTree | null
@@ -94,7 +94,6 @@ export class CustomResource implements CustomKind {
     }
   }
 
-  /** Without what a schema does not know. */
   #read(
     object: Json,
     schema: Structural,
@@ -113,7 +112,7 @@ export class CustomResource implements CustomKind {
     const { schema, storage } = this.#options
     const metadata = ownValue(object, 'metadata') as Json | undefined
     const malformed = metadata === undefined ? undefined : decodeMetadata(metadata).find(isMalformed)
-    // Objects that are stored as they are sent are looked at when they are read, and then what is wrong is dropped.
+    // Without conversion, malformed metadata is stored and then dropped on read.
     if (malformed !== undefined && storage !== null) return { object, problem: malformed }
     const kept = withSchemaDefaults(this.#read(object, storage ?? schema).value, storage ?? schema)
     const back = fieldsOf(storage === null ? kept : this.#read(kept, schema).value)
@@ -158,7 +157,7 @@ export class CustomResource implements CustomKind {
     ]
   }
 
-  /** Lists that were wrong before may stay it. */
+  /** List errors are ignored if the old object already had any. */
   #listProblems(object: JsonObject, old: JsonObject | null): readonly FieldProblem[] {
     const { schema } = this.#options
     return old !== null && listProblems(old, schema).length > 0 ? [] : listProblems(object, schema)

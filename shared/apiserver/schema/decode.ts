@@ -5,9 +5,8 @@ import { type FieldProblem, undecodable, unknownField } from './problem.ts'
 import { referenceOf } from './structural.ts'
 
 /**
- * What the server’s decoder finds in an object of a built-in kind: the first value of a wrong type, and all
- * fields that the type does not have. Names of Go types are made of those of the schemas: a text or map
- * that has a Go type of its own without a schema is called by what it is.
+ * Simulates decoding a built-in kind, reporting the first type error and all unknown fields. Go type names
+ * are derived from schema names, so named string and map types appear as their underlying type.
  */
 export function decodeProblems(
   schemas: Fields,
@@ -27,11 +26,11 @@ export function decodeProblems(
 }
 
 interface At {
-  /** With the places in lists. */
+  /** Includes list indexes. */
   readonly path: string
-  /** Names of fields alone. */
+  /** Field names only. */
   readonly names: readonly string[]
-  /** Go’s name of the type that has the field. */
+  /** The Go struct that declares the field. */
   readonly struct: string
   readonly depth: number
 }
@@ -45,7 +44,7 @@ class Decoder {
     this.#schemas = schemas
   }
 
-  /** A null is nothing, whatever the type. */
+  /** Null is valid for every type. */
   decode(given: unknown, givenName: string, value: unknown, at: At): void {
     if (value === null || value === undefined || at.depth > deepest) return
     const { schema, name } = this.#resolve(given, givenName)
@@ -90,7 +89,7 @@ class Decoder {
       })
   }
 
-  /** The last schema of a row of references, and its name. */
+  /** Follows a chain of references. */
   #resolve(given: unknown, givenName: string): { readonly schema: Fields | null; readonly name: string } {
     let [schema, name] = [given, givenName]
     for (let steps = 0; steps < 10; steps += 1) {
@@ -103,7 +102,6 @@ class Decoder {
     return { schema: null, name }
   }
 
-  /** Go’s name of the type of a schema. */
   #typeOf(given: Fields): string {
     const { schema, name } = this.#resolve(given, '')
     if (schema === null) return 'interface {}'

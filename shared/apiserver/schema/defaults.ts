@@ -2,10 +2,7 @@ import { deepest } from '#shared/apiserver/go/index.ts'
 import { isMapping, type Json } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
-/**
- * Fills in the defaults of a schema, for what is absent and for a null that is not allowed, and then for
- * what is inside (`schema/defaulting/algorithm.go`).
- */
+/** Recursively defaults absent fields and disallowed nulls. Source: `schema/defaulting/algorithm.go`. */
 export function withSchemaDefaults(value: Json, schema: Structural | null, depth = 0): Json {
   if (schema === null || depth > deepest) return value
   if (Array.isArray(value)) {
@@ -38,7 +35,7 @@ export function withSchemaDefaults(value: Json, schema: Structural | null, depth
   return result
 }
 
-/** Without the nulls that a schema neither allows nor has a default for (`schema/defaulting/prunenulls.go`). */
+/** Drops disallowed nulls that have no default. Source: `schema/defaulting/prunenulls.go`. */
 export function withoutNulls(value: Json, schema: Structural | null, depth = 0): Json {
   if (depth > deepest) return value
   if (Array.isArray(value))

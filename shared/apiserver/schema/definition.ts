@@ -6,14 +6,14 @@ import { readScale } from './scale.ts'
 import { readStructural, type Structural } from './structural.ts'
 
 export interface DefinitionOptions {
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   readonly minor: number
 }
 
-/** Definitions of a world stay the same objects: compiled rules are kept with them. */
+/** Caches compiled rules by CRD object, which is stable across traces. */
 const known = new WeakMap<object, Map<string, CustomKind | null>>()
 
-/** Null for a version that the definition does not have, or a definition of no usable shape. */
+/** Returns null if the CRD is malformed or does not define the version. */
 export function readDefinition(
   definition: object,
   version: string,
@@ -65,7 +65,7 @@ function inside(fields: Fields, name: string): Fields {
   return isMapping(value) ? value : {}
 }
 
-/** An object in another version of its kind; null where only a webhook of the cluster could tell. */
+/** Converts an object to another version. Returns null if it is unknown or needs a webhook. */
 export function convertible(custom: CustomKind, object: JsonObject, version: string): JsonObject | null {
   if (!custom.versions.includes(version)) return null
   if (custom.conversion === 'Webhook' && version !== custom.kind.version) return null

@@ -1,8 +1,8 @@
 import { type Fields, ownValue } from '#shared/kube/index.ts'
 
 /**
- * What the server says of a version of a custom kind that is deprecated; null for any other. Source:
- * apiextensions-apiserver, pkg/apiserver/customresource_handler.go.
+ * Returns the warning for a deprecated CRD version, or null. Source: apiextensions-apiserver,
+ * pkg/apiserver/customresource_handler.go.
  */
 export function deprecationOf({
   group,
@@ -35,11 +35,11 @@ function nameOf(version: Fields): string {
 
 const stages = ['alpha', 'beta', '']
 
-/** Stage, then number, then number within the stage: `v1` is above `v2beta1`, and that above `v1beta9`. */
+/** Compares by stability, then major, then minor: `v1` > `v2beta1` > `v1beta9`. */
 function compareVersions(one: string, other: string): number {
   const [a, b] = [placeOf(one), placeOf(other)]
   if (a === null || b === null) {
-    // What is no version in this sense is below all that are, in reverse order of the alphabet.
+    // Nonstandard version names rank lowest, in reverse alphabetical order.
     if (a === null && b === null) return one < other ? 1 : one > other ? -1 : 0
     return a === null ? -1 : 1
   }

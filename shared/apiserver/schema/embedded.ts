@@ -5,7 +5,7 @@ import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
 import type { Structural } from './structural.ts'
 
-/** What is wrong with resources inside a resource (`schema/objectmeta/validation.go`). */
+/** Validates embedded resources. Source: `schema/objectmeta/validation.go`. */
 export function embeddedProblems(
   value: unknown,
   schema: Structural | null | undefined,
@@ -52,7 +52,7 @@ function* ofMetadata(resource: Fields, path: string): Generator<FieldProblem> {
   }
   const fields = metadataOf(resource)
   const namespace = ownValue(fields, 'namespace')
-  // Its name may be missing: it is no object of the server’s.
+  // Embedded resources do not need a name.
   const named = ownValue(fields, 'name') ? fields : { ...fields, name: 'fakename' }
   const rules = {
     isNamespaced: typeof namespace === 'string' && namespace !== '',

@@ -2,15 +2,15 @@ import { goJson } from '#shared/apiserver/go/index.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 import { type FieldProblem, invalid, notSupported, problem, required, tooLong, tooMany } from './problem.ts'
 
-/** What a check of a schema finds, before it is told to anybody. */
+/** A schema validation failure, before conversion to a field error. */
 export interface Failure {
-  /** Says what it is about: two with the same message are one. */
+  /** Also used to deduplicate failures. */
   readonly message: string
-  /** Given the path of what is checked as a whole, empty for an object. */
+  /** @param root The path of the validated value, or empty for the whole object. */
   readonly problem: (root: string) => FieldProblem
 }
 
-/** Failures, and how many checks held: the branch of an `anyOf` that came closest is told. */
+/** `matchCount` is used to report the `anyOf` branch that is closest to valid. */
 export class Findings {
   readonly failures: Failure[] = []
   held = 0
@@ -28,7 +28,7 @@ export class Findings {
     this.held += other.held
   }
 
-  /** Only the number of what held: failures of what did not change are accepted. */
+  /** Drops the failures but keeps the match count. Used for ratcheting. */
   forgiven(): Findings {
     const forgiven = new Findings()
     forgiven.held = this.held
@@ -36,7 +36,7 @@ export class Findings {
   }
 }
 
-/** Path within the object; the checks call fields of the root by a leading dot now and then. */
+/** Validators sometimes report top-level fields with a leading dot. */
 function fieldOf(root: string, path: string): string {
   const bare = path.startsWith('.') ? path.slice(1) : path
   if (bare === '') return root
@@ -76,19 +76,18 @@ export const tooManyFailure = (path: string, what: string, count: number, most: 
   problem: root => tooMany(fieldOf(root, path), count, most),
 })
 
-/** @param says what follows the path */
 export function invalidFailure(path: string, value: unknown, says: string): Failure {
   const message = `${path} in body ${says}`
   return { message, problem: root => invalid(fieldOf(root, path), value ?? '', message) }
 }
 
-/** @param message whole, as it does not begin with the path */
+/** For messages that do not start with the path. */
 export const otherFailure = (path: string, value: unknown, message: string): Failure => ({
   message,
   problem: root => invalid(fieldOf(root, path), value, message),
 })
 
-/** Of a whole: the server names no field. */
+/** A failure that the API server does not attribute to a field. */
 export const wholeFailure = (message: string): Failure => ({
   message,
   problem: root => invalid(root, '', message),

@@ -1,2 +1,2 @@
-/** Path of a field below another; the whole has an empty one. */
+/** The root path is the empty string. */
 export const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`)

@@ -2,7 +2,7 @@ import { byteLength } from '#shared/kube/index.ts'
 import { isAddress, isHardwareAddress, isNetwork } from './addresses.ts'
 import { matches } from './patterns.ts'
 
-/** Names of formats of texts, without their dashes (kube-openapi’s `strfmt`). */
+/** Keyed by format name without dashes. Source: kube-openapi, `strfmt`. */
 const texts: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['bsonobjectid', text => /^[0-9a-fA-F]{24}$/.test(text)],
   ['uri', isRequestUri],
@@ -32,13 +32,13 @@ const texts: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['k8slongname', text => text.length <= 253 && isDnsName(text, true)],
 ])
 
-/** Formats of Kubernetes’ own are known since 1.34, and used one release later. */
+/** The Kubernetes-specific formats were added in 1.34 and take effect in 1.35. */
 const newer: ReadonlySet<string> = new Set(['k8sshortname', 'k8slongname'])
 const newerSince = 35
 
 const bare = (format: string): string => format.replaceAll('-', '')
 
-/** The format that counts for a schema of these types; empty for none, and for one that the server ignores. */
+/** Returns an empty string if the format is unset or the API server ignores it for these types. */
 export function knownFormat(types: readonly string[], format: unknown, minor: number): string {
   if (typeof format !== 'string') return ''
   const type = types.length === 1 ? types[0] : ''
@@ -49,7 +49,7 @@ export function knownFormat(types: readonly string[], format: unknown, minor: nu
   return texts.has(name) && (!newer.has(name) || minor >= newerSince) ? format : ''
 }
 
-/** Null for a format of something else than texts. */
+/** Returns null if `format` is not a string format. */
 export function isOfFormat(format: string, text: string): boolean | null {
   return texts.get(bare(format))?.(text) ?? null
 }
@@ -75,14 +75,14 @@ function isHostname(text: string): boolean {
   )
 }
 
-/** An address, with a name before it or not; texts in quotes and comments are beyond this. */
+/** Accepts an optional display name. Quoted strings and comments are not supported. */
 function isEmail(text: string): boolean {
   const address = /^[^<>]*<([^<>]+)>\s*$/.exec(text)?.[1] ?? text.trim()
   const atom = '[^\\s()<>\\[\\]:;@\\\\,."\\x00-\\x1f]+'
   return new RegExp(`^${atom}(\\.${atom})*@${atom}(\\.${atom})*$`, 'u').test(address)
 }
 
-/** An absolute URI or path, as Go’s `url.ParseRequestURI` takes it. */
+/** Accepts an absolute URI or path, like Go's `url.ParseRequestURI`. */
 function isRequestUri(text: string): boolean {
   if (/[\x00-\x1f\x7f]/.test(text)) return false
   if (text === '*') return true
@@ -163,7 +163,7 @@ const units: readonly (readonly string[])[] = [
   ['w', 'wk', 'week'],
 ]
 
-/** As Go writes a length of time, or in words: `2 days`. The last word of a unit may be longer. */
+/** Accepts a Go duration or text such as `2 days`. A unit's longest name matches as a prefix. */
 function isDuration(text: string): boolean {
   if (/^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(text)) return true
   const found = [...text.matchAll(/(?<!\d)(\d+)\s*([A-Za-zµ]+)/g)]

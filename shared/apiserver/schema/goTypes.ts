@@ -3,18 +3,18 @@ import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
 import { isDate } from './formats.ts'
 
-/** How a schema’s values are held by the server’s Go types. */
+/** The Go representation of a schema's values. */
 export type GoKind =
   | { readonly kind: 'struct'; readonly name: string; readonly type: string }
   | {
       readonly kind: 'map' | 'list' | 'text' | 'number' | 'integer' | 'boolean' | 'bytes'
       readonly type: string
     }
-  /** It decodes itself. */
+  /** The type has a custom JSON decoder. */
   | { readonly kind: 'own'; readonly decode: (value: unknown) => string | null }
   | { readonly kind: 'anything' }
 
-/** Types that are more than their schema says, by the end of the schema’s name. */
+/** Keyed by the last two segments of the schema name. */
 const ownDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
   ['resource.Quantity', decodeQuantity],
   ['intstr.IntOrString', decodeIntOrString],
@@ -29,10 +29,10 @@ const ownDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new 
   ['v1.JSONSchemaPropsOrStringArray', () => null],
 ])
 
-/** `v1.Container` of `io.k8s.api.core.v1.Container`. */
+/** Shortens `io.k8s.api.core.v1.Container` to `v1.Container`. */
 export const goName = (schemaName: string): string => schemaName.split('.').slice(-2).join('.')
 
-/** @param schemaName of the schema that was referred to; empty for one written out */
+/** @param schemaName The referenced schema's name, or empty for an inline schema. */
 export function goKind(schema: Fields, schemaName: string, itemType: (schema: Fields) => string): GoKind {
   const name = goName(schemaName)
   const decode = schemaName === '' ? undefined : ownDecoders.get(name)
@@ -71,7 +71,7 @@ export function goKind(schema: Fields, schemaName: string, itemType: (schema: Fi
   }
 }
 
-/** What Go’s decoder calls a value. */
+/** Returns the type name that Go's JSON decoder uses in errors. */
 export function jsonKind(value: unknown): string {
   if (typeof value === 'string') return 'string'
   if (typeof value === 'boolean') return 'bool'
@@ -98,7 +98,7 @@ function decodeQuantity(value: unknown): string | null {
   const isFine = /^[+-]?(\d+(\.\d*)?|\.\d+)(m|n|u|k|M|G|T|P|E|[KMGTPE]i|[eE][+-]?\d+)?$/.test(value)
   // The API server also trims spaces, and reads a suffix without a number as zero.
   if (isFine || parseQuantity(value) !== null) return null
-  // What has the form and a suffix that nobody knows is told otherwise.
+  // A well-formed quantity with an unknown suffix has a different error message.
   return /^[+-]?[0-9.]+([eEinumkKMGTP]+[-+]?[0-9]*|[-+][0-9]*)?$/.test(value) &&
     /^[+-]?(\d+(\.\d*)?|\.\d+)/.test(value)
     ? "unable to parse quantity's suffix"

@@ -3,7 +3,7 @@ import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { duplicate, type FieldProblem, invalid } from './problem.ts'
 import type { Structural } from './structural.ts'
 
-/** Elements that a set or a map of a schema has more than once (`schema/listtype/validation.go`). */
+/** Finds duplicates in lists of type `set` or `map`. Source: `schema/listtype/validation.go`. */
 export function listProblems(
   value: unknown,
   schema: Structural | null,
@@ -45,7 +45,7 @@ function ofList(list: readonly unknown[], schema: Structural, path: string): rea
   return repeated(keys).map(index => duplicate(`${path}[${index}]`, keys[index]))
 }
 
-/** Places of what was there once before; of what comes a third time there is no word. */
+/** Reports only the second occurrence of each value. */
 function repeated(list: readonly unknown[]): readonly number[] {
   const times = new Map<string, number>()
   return list.flatMap((element, index) => {

@@ -16,7 +16,6 @@ import { type FieldProblem, forbidden, invalid, required, tooLong } from './prob
 
 export interface MetadataRules {
   readonly isNamespaced: boolean
-  /** DNS subdomains, or whatever may stand in a path. */
   readonly names: 'subdomain' | 'pathSegment'
 }
 
@@ -25,7 +24,7 @@ const text = (fields: Fields, name: string): string => {
   return typeof value === 'string' ? value : ''
 }
 
-/** Metadata of an object that is created (apimachinery’s `api/validation/objectmeta.go`). */
+/** Validates metadata on create. Source: apimachinery, `api/validation/objectmeta.go`. */
 export function metadataProblems(
   object: unknown,
   { isNamespaced, names }: MetadataRules,
@@ -46,7 +45,7 @@ function* newProblems(
   if (generateName !== undefined && generateName !== '')
     for (const fault of faults(names === 'subdomain' ? asPrefix(generateName) : generateName))
       yield invalid(`${path}.generateName`, generateName, fault)
-  // A name is generated before it is looked at.
+  // With `generateName`, the name is generated before validation.
   if (name === undefined || name === '') {
     if (generateName === '') yield required(`${path}.name`, 'name or generateName is required')
   } else
@@ -65,7 +64,7 @@ function* newProblems(
   yield* managerProblems(metadata, `${path}.managedFields`)
 }
 
-/** Metadata of an object that replaces a stored one. Its resource version is taken to be the current one. */
+/** Assumes that the resource version is current. */
 export function metadataUpdateProblems(object: unknown, old: unknown): readonly FieldProblem[] {
   return [...updateProblems(metadataOf(object), metadataOf(old))]
 }
@@ -165,7 +164,6 @@ function* managerProblems(metadata: Fields, path: string): Generator<FieldProble
   }
 }
 
-/** Warnings about finalizers that are new. */
 export function finalizerWarnings(object: unknown, old: unknown): readonly string[] {
   const before = new Set(textsOf(metadataOf(old), 'finalizers'))
   const added = [...new Set(textsOf(metadataOf(object), 'finalizers'))].filter(one => !before.has(one))
@@ -195,7 +193,7 @@ function textEntries(value: unknown): readonly (readonly [string, string])[] {
     .sort(([one], [other]) => byBytes(one, other))
 }
 
-/** Kinds whose objects are called as any path may, or by rules of their own. */
+/** Kinds whose names are path segments or follow kind-specific rules. */
 const otherNames: ReadonlySet<string> = new Set([
   ...[
     'Role',
@@ -217,7 +215,7 @@ const otherNames: ReadonlySet<string> = new Set([
 
 const subresourceKinds: ReadonlySet<string> = new Set(['TokenRequest', 'Scale', 'Eviction', 'Binding'])
 
-/** Metadata of a built-in object; whether its kind is namespaced is not looked at. */
+/** Does not check whether the kind is namespaced. */
 export function builtInMetadataProblems(object: unknown, old: unknown): readonly FieldProblem[] {
   if (isMapping(old))
     return [...metadataUpdateProblems(withStored(object, old), old), ...unqualifiedFinalizers(object)]
@@ -239,7 +237,7 @@ export function builtInMetadataProblems(object: unknown, old: unknown): readonly
   return otherNames.has(kind) || subresourceKinds.has(kind) ? found.filter(isKept) : found
 }
 
-/** Groups of the server’s libraries, which take any name. */
+/** These groups accept unqualified finalizer names. */
 const libraryGroups: ReadonlySet<string> = new Set([
   'admissionregistration.k8s.io',
   'apiextensions.k8s.io',
@@ -263,7 +261,7 @@ function unqualifiedFinalizers(object: unknown): readonly FieldProblem[] {
   )
 }
 
-/** What a client may leave out, as the server fills it in. */
+/** Fills in the server-managed fields that a client may omit. */
 function withStored(object: unknown, old: unknown): unknown {
   const [metadata, before] = [metadataOf(object), metadataOf(old)]
   const stored = Object.fromEntries(

@@ -2,7 +2,7 @@ import { isInt64, numberText } from '#shared/apiserver/go/index.ts'
 import { type Fields, ownValue } from '#shared/kube/index.ts'
 import { type Failure, Findings, invalidFailure, otherFailure, wholeFailure } from './failures.ts'
 
-/** Bounds and multiples. Whole numbers are compared with whole bounds, as the library does it. */
+/** Checks bounds and `multipleOf`. As in kube-openapi, limits are truncated for integer values. */
 export function checkNumber(
   schema: Fields,
   value: number | bigint,
@@ -88,7 +88,7 @@ function rangeFailure(value: number | bigint, prefix: string, { type, format, pa
   return wholeFailure(`${prefix} value must be of type integer ${kind} in ${path}`)
 }
 
-/** Whether a number is a whole one but for what computing with it adds. */
+/** Whether a number is an integer within floating-point error. */
 export function isAlmostWhole(value: number): boolean {
   if (!Number.isFinite(value) || Math.abs(value) > Number.MAX_SAFE_INTEGER) return false
   const cut = Math.trunc(value)

@@ -14,7 +14,7 @@ const list = (name: string) => ({
   items: { $ref: `#/components/schemas/${prefix}.${name}` },
 })
 
-/** Metadata of every object (apimachinery’s `meta/v1/types.go`), which no definition describes. */
+/** The ObjectMeta schema, which CRDs do not include. Source: apimachinery, `meta/v1/types.go`. */
 const schemas: Fields = {
   'io.k8s.apimachinery.pkg.types.UID': text,
   [`${prefix}.ManagedFieldsOperationType`]: text,
@@ -65,9 +65,9 @@ const schemas: Fields = {
   },
 }
 
-/** What a decoder finds in metadata; paths begin with `metadata`. */
+/** Returns the decoding errors in an object's metadata. */
 export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
-  // A decoder that is given the metadata alone does not name the field that holds it.
+  // The decoder sees only the metadata, so its paths lack the `metadata.` prefix.
   const found = decodeProblems(schemas, `${prefix}.ObjectMeta`, metadata)
   return found.map(problem =>
     problem.stage === 'strict'
@@ -80,7 +80,6 @@ export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
   )
 }
 
-/** Without the fields that no decoder takes. */
 export function wellFormed(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
   const isTaken = ([name, value]: [string, Json]): boolean =>
@@ -92,7 +91,7 @@ const known: ReadonlySet<string> = new Set(
   Object.keys((schemas[`${prefix}.ObjectMeta`] as { readonly properties: object }).properties),
 )
 
-/** As it is written again: fields that it does not have are gone, and empty ones that are left out. */
+/** Drops unknown and empty fields, as re-encoding in Go does. */
 export function readMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
   const read: Record<string, Json> = Object.create(null)
@@ -106,7 +105,7 @@ function isEmpty(value: Json): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0
 }
 
-/** Fields of an object’s metadata, of which nothing is trusted. */
+/** Returns an empty object if the metadata is missing or malformed. */
 export function metadataOf(object: unknown): Fields {
   return fieldsOf(at(object, 'metadata'))
 }

@@ -13,13 +13,13 @@ function compile(pattern: string): RE2JS | string {
   }
 }
 
-/** Why a pattern is none; null where it is one. */
+/** Returns null if the pattern is valid. */
 export function patternFault(pattern: string): string | null {
   const known = compiled.memo(pattern)
   return typeof known === 'string' ? known : null
 }
 
-/** Whether it is found in the text, anywhere: RE2, whose time grows with the text alone. */
+/** Unanchored match. RE2 runs in time linear in the length of the text. */
 export function matches(pattern: string, text: string): boolean {
   const known = compiled.memo(pattern)
   return typeof known !== 'string' && known.matcher(text).find()

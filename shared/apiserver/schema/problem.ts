@@ -2,10 +2,10 @@ import { goJson, numberText } from '#shared/apiserver/go/index.ts'
 import type { StatusCause, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { quoteGo as quote } from '#shared/text/index.ts'
 
-/** What the server does with fields that no schema names. */
+/** How the API server handles unknown fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
 
-/** Kinds of causes in a status of the server. */
+/** The `reason` of a status cause. */
 export type ProblemReason =
   | 'FieldValueRequired'
   | 'FieldValueInvalid'
@@ -18,22 +18,21 @@ export type ProblemReason =
   | 'FieldValueForbidden'
   | 'InternalError'
 
-/** One thing wrong with an object. */
 export interface FieldProblem {
   /**
-   * Where the server meets it. `decode`: the object cannot be read, 400. `strict`: an unknown field, 400
-   * under Strict and a warning under Warn. `validation`: 422 with the others.
+   * `decode` fails with 400. `strict` is an unknown field, which is a 400 under Strict and a warning under
+   * Warn. `validation` errors are combined into one 422.
    */
   readonly stage: 'decode' | 'strict' | 'validation'
-  /** Of validation; null otherwise. */
+  /** Null unless the stage is `validation`. */
   readonly reason: ProblemReason | null
-  /** Path as the server writes it, e.g. `spec.containers[0].image`; `<nil>` for the whole object. */
+  /** A path such as `spec.containers[0].image`, or `<nil>` for the root. */
   readonly field: string
-  /** Whole, with the field, e.g. `spec.x: Required value` or `unknown field "spec.foo"`. */
+  /** The full message including the field, such as `spec.x: Required value`. */
   readonly message: string
 }
 
-/** Stands for a value that the server leaves out of its message. */
+/** Pass as the value to leave it out of the message. */
 export const omitted: unique symbol = Symbol('omitted')
 
 const words: Readonly<Record<ProblemReason, string>> = {
@@ -49,7 +48,7 @@ const words: Readonly<Record<ProblemReason, string>> = {
   InternalError: 'Internal error',
 }
 
-/** A problem of validation. @param field empty for the whole object, which the server calls `<nil>` */
+/** @param field Empty for the root, which the API server prints as `<nil>`. */
 export function problem(reason: ProblemReason, field: string, value: unknown, detail: string): FieldProblem {
   const hasValue =
     reason !== 'FieldValueRequired' &&
@@ -109,7 +108,6 @@ export function tooMany(field: string, count: number, most: number): FieldProble
   )
 }
 
-/** A field that no schema names. */
 export const unknownField = (field: string): FieldProblem => ({
   stage: 'strict',
   reason: null,
@@ -117,7 +115,6 @@ export const unknownField = (field: string): FieldProblem => ({
   message: `unknown field ${quote(field)}`,
 })
 
-/** What a decoder says of an object that it cannot read. */
 export const undecodable = (field: string, message: string): FieldProblem => ({
   stage: 'decode',
   reason: null,
@@ -125,7 +122,7 @@ export const undecodable = (field: string, message: string): FieldProblem => ({
   message,
 })
 
-/** What a status about an object says of it. */
+/** The object that a status refers to. */
 export interface Subject {
   readonly group: string
   readonly version: string
@@ -133,7 +130,7 @@ export interface Subject {
   readonly name: string
 }
 
-/** The answer of the server to problems; null where it accepts the object with them. */
+/** Builds the API server's error status. Returns null if the object is accepted. */
 export function statusOf(
   problems: readonly FieldProblem[],
   { group, version, kind, name }: Subject,
@@ -161,7 +158,7 @@ export function statusOf(
   }
 }
 
-/** The field stands for itself there, and not in the message. */
+/** A cause has a separate `field`, so the prefix is removed from the message. */
 function causeOf({ reason, field, message }: FieldProblem): StatusCause {
   const begin = `${field}: `
   return {
@@ -171,7 +168,7 @@ function causeOf({ reason, field, message }: FieldProblem): StatusCause {
   }
 }
 
-/** Warnings of the answer about unknown fields. */
+/** Returns the response warnings for unknown fields. */
 export function warningsOf(
   problems: readonly FieldProblem[],
   fieldValidation: FieldValidation = 'Warn',

@@ -4,16 +4,15 @@ import type { Structural } from './structural.ts'
 
 const metaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 
-/** A value without the fields that its schema does not name, and the paths of those. */
 export interface Pruned {
   readonly value: Json
-  /** In order, as the server writes them, e.g. `spec.items[0].foo`. */
+  /** Sorted paths of the removed fields, such as `spec.items[0].foo`. */
   readonly unknown: readonly string[]
 }
 
 /**
- * Drops the fields of a custom resource that its schema does not name (`schema/pruning/algorithm.go`).
- * Metadata of the whole and of embedded resources stays as it is.
+ * Removes fields that the schema does not declare, except in the metadata of the root and of embedded
+ * resources. Source: `schema/pruning/algorithm.go`.
  */
 export function prune(object: Json, schema: Structural): Pruned {
   const unknown: string[] = []
@@ -24,18 +23,18 @@ export function prune(object: Json, schema: Structural): Pruned {
 interface At {
   readonly path: string
   readonly unknown: string[]
-  /** Whether it is a whole resource, whose metadata is not for the schema to name. */
+  /** A resource's `apiVersion`, `kind` and `metadata` are never pruned. */
   readonly isResource: boolean
   readonly depth: number
 }
 
-/** @param schema null where nothing describes the value: all fields go */
+/** @param schema If null, all fields are removed. */
 function pruned(value: Json, schema: Structural | null, at: At): Json {
   if (at.depth > deepest) return value
   if (Array.isArray(value))
     return value.map((element: Json, index) => {
       const inside = { ...at, path: `${at.path}[${index}]`, isResource: false, depth: at.depth + 1 }
-      // Elements of a list that keeps what it does not know keep it too, whatever they are declared to be.
+      // Elements inherit `x-kubernetes-preserve-unknown-fields` from their list.
       if (schema?.preservesUnknown === true) return kept(element, schema.items, inside)
       return pruned(element, schema?.items ?? null, inside)
     })
@@ -43,7 +42,7 @@ function pruned(value: Json, schema: Structural | null, at: At): Json {
   return fields(value as Readonly<Record<string, Json>>, schema, schema?.preservesUnknown === true, at)
 }
 
-/** A value under a schema that is read as keeping what it does not know. */
+/** Preserves unknown fields at this level, but still prunes inside declared fields. */
 function kept(value: Json, schema: Structural | null, at: At): Json {
   if (schema === null || at.depth > deepest) return value
   if (Array.isArray(value))

@@ -1,14 +1,13 @@
 import { type Rule, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import type { Resolve, Structural, ValidationRule } from './structural.ts'
 
-/** A rule and the expression of its message, compiled. */
 export interface CompiledRule {
   readonly declared: ValidationRule
   readonly compiler: RuleCompiler
   readonly rule: Rule
-  /** Null where there is none, or one that does not compile. */
+  /** Null if `messageExpression` is unset or does not compile. */
   readonly message: Rule | null
-  /** Evaluates messages: they see the old value itself, even where the rule sees an optional one. */
+  /** Messages receive a plain `oldSelf`, even if the rule uses `optionalOldSelf`. */
   readonly messageCompiler: RuleCompiler
 }
 
@@ -17,7 +16,7 @@ export interface TreeOptions {
   readonly resolve: Resolve
 }
 
-/** Rules of a schema in the places of its values, compiled when they are first reached. */
+/** The CEL rules of a schema and its children, compiled on first use. */
 export class RuleTree {
   readonly schema: Structural
   readonly #validation: Structural
@@ -30,9 +29,9 @@ export class RuleTree {
   #allOf: readonly RuleTree[] | undefined
 
   /**
-   * @param validation what holds the rules: the schema itself, or a branch of its `allOf`
-   * @param schema what values are typed by
-   * @param isResource whether it is the schema of a whole resource
+   * @param validation The source of the rules: the schema or one of its `allOf` branches.
+   * @param schema The source of the value's type.
+   * @param isResource Whether the schema describes a whole resource.
    */
   constructor(validation: Structural, schema: Structural, isResource: boolean, options: TreeOptions) {
     this.#validation = validation
@@ -41,7 +40,7 @@ export class RuleTree {
     this.#options = options
   }
 
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   get minor(): number {
     return this.#options.minor
   }
@@ -51,7 +50,6 @@ export class RuleTree {
     return this.#rules
   }
 
-  /** Whether one of them looks at the old value. */
   get usesOldSelf(): boolean {
     return this.rules.some(({ rule }) => rule.usesOldSelf)
   }
@@ -114,7 +112,7 @@ export class RuleTree {
   }
 }
 
-/** Whether a schema has rules anywhere but in branches: without such a one the server looks for none. */
+/** Ignores `allOf` branches. The API server skips CEL validation if only they have rules. */
 export function hasRules(schema: Structural, seen = new Set<unknown>()): boolean {
   if (seen.has(schema.json)) return false
   seen.add(schema.json)

@@ -11,11 +11,11 @@ import type { Structural, ValidationRule } from './structural.ts'
 
 export interface RuleOutcome {
   readonly errors: readonly FieldProblem[]
-  /** Failures at what did not change: accepted with a warning. */
+  /** Failures in unchanged values, which ratcheting downgrades to warnings. */
   readonly warnings: readonly string[]
 }
 
-/** What the rules of a schema say of an object (`schema/cel/validation.go`). */
+/** Evaluates `x-kubernetes-validations` rules. Source: `schema/cel/validation.go`. */
 export function evaluateRules(
   tree: RuleTree,
   object: unknown,
@@ -27,7 +27,7 @@ export function evaluateRules(
   return { errors: run.errors, warnings: run.warnings }
 }
 
-/** Which value decides whether a failure is an old one: the node beside its old value, or what it is in. */
+/** A failure is ratcheted if the node is unchanged. An uncorrelated node uses its parent. */
 interface Ratchet {
   readonly current: Correlation | null
   readonly parent: Correlation | null
@@ -35,7 +35,7 @@ interface Ratchet {
 
 interface Node {
   readonly value: unknown
-  /** Undefined where nothing tells which old value is the same one. */
+  /** Undefined if the value cannot be correlated with an old one. */
   readonly old: unknown
   readonly path: string
   readonly ratchet: Ratchet
@@ -44,15 +44,15 @@ interface Node {
 
 const noBudget =
   'validation failed due to running out of cost budget, no further validation rules will be run'
-/** Release from which on messages tell scalars by their value; before, all by their type (kubernetes#132798). */
+/** Since this version, messages show a scalar's value instead of its type (kubernetes#132798). */
 const valuesSince = 35
-/** Bytes of a message that an expression makes. */
+/** Size limit for the result of a `messageExpression`. */
 const longestMessage = 5120
 
 class Run {
   readonly errors: FieldProblem[] = []
   readonly warnings: string[] = []
-  /** Negative once nothing may be evaluated any more. */
+  /** Remaining CEL cost budget. Negative once evaluation has stopped. */
   #budget = rulesBudget
 
   at(tree: RuleTree, node: Node): void {
@@ -219,7 +219,7 @@ const isCorrelatable = ({ mapType }: Structural): boolean =>
 function keyOfRatchet(ratchet: Ratchet, name: string): Ratchet {
   const { current, parent } = ratchet
   if (current === null) return ratchet
-  // Kind and version of the whole are not seen as they were stored.
+  // The root `kind` and `apiVersion` are never ratcheted.
   if (parent === null && (name === 'apiVersion' || name === 'kind')) return { current: null, parent: null }
   return { current: current.key(name), parent: current }
 }
@@ -239,7 +239,7 @@ function forReason(reason: string, path: string, value: unknown, detail: string)
   }
 }
 
-/** A path of fields and keys as the server writes it; one that does not go with the schema is not used. */
+/** Converts a rule's `fieldPath` to an error path. Returns "" if it is not in the schema. */
 function fieldOf(fieldPath: string, schema: Structural): string {
   let at: Structural | null | undefined = schema
   let path = ''

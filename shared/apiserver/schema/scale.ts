@@ -2,7 +2,7 @@ import { isInt64, plain, typeName } from '#shared/apiserver/go/index.ts'
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { type FieldProblem, invalid } from './problem.ts'
 
-/** Where a definition says that replicas and their selector stand. */
+/** The JSON paths from a CRD's `subresources.scale`. */
 export interface ScalePaths {
   readonly spec: string
   readonly status: string
@@ -23,7 +23,7 @@ export function readScale(subresources: Fields): ScalePaths | null {
   }
 }
 
-/** What is wrong with what a scale would be made of (`customresource/validator.go`). */
+/** Validates the fields behind the scale subresource. Source: `customresource/validator.go`. */
 export function scaleProblems(
   { spec, status, selector }: ScalePaths,
   object: unknown,

@@ -5,13 +5,13 @@ import { metadataOf } from './objectMeta.ts'
 export interface WriteOptions {
   /** Empty for the object itself. */
   readonly subresource: string
-  /** Whether the status is written by a subresource of its own. */
+  /** Whether the kind has a status subresource. */
   readonly hasStatus: boolean
 }
 
 /**
- * What of a write the server takes over: the status is written by its subresource alone, which writes
- * nothing else, and what only the server writes in the metadata is as it was stored.
+ * Discards changes that the client may not make. Only the status subresource can write the status, and it
+ * writes nothing else. Server-managed metadata keeps its stored values.
  */
 export function prepareWrite(
   object: JsonObject,
@@ -39,7 +39,7 @@ function preparedStatus(object: JsonObject, old: JsonObject): JsonObject {
   return { ...prepared, metadata }
 }
 
-/** What a client may not say of an object that is new. */
+/** Resets the metadata fields that a client cannot set on create. */
 function newMetadata(object: JsonObject): JsonObject {
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(object))
   for (const name of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'selfLink']) delete metadata[name]
@@ -47,7 +47,7 @@ function newMetadata(object: JsonObject): JsonObject {
   return metadata
 }
 
-/** What stays whatever a client says, and the generation, which goes up with any change outside of the metadata. */
+/** Restores server-managed fields and increments the generation if anything but metadata changed. */
 function updatedMetadata(object: JsonObject, old: JsonObject): JsonObject {
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(object))
   const before = metadataOf(old)

@@ -1,9 +1,9 @@
 import { type Fields, isMapping, type Json, ownValue } from '#shared/kube/index.ts'
 
-/** A node of a schema, as far as pruning, defaults, lists and rules go. Nodes below are read when asked for. */
+/** A structural schema node for pruning, defaulting and validation. Children are parsed lazily. */
 export interface Structural {
   readonly json: Fields
-  /** Of the schema that was referred to; empty for one that is written out. */
+  /** The referenced schema's name, or empty for an inline schema. */
   readonly name: string
   readonly type: string
   readonly isNullable: boolean
@@ -13,17 +13,16 @@ export interface Structural {
   readonly listType: string
   readonly listKeys: readonly string[]
   readonly mapType: string
-  /** Undefined where there is none; a null is none. */
+  /** A null default counts as no default. */
   readonly default: Json | undefined
   readonly properties: Members
-  /** Undefined where none may be; null where any may be that nothing describes. */
+  /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */
   readonly additional: Structural | null | undefined
   readonly items: Structural | null
   readonly rules: readonly ValidationRule[]
   readonly allOf: readonly Structural[]
 }
 
-/** Schemas of named fields. */
 export interface Members {
   readonly names: readonly string[]
   get(name: string): Structural | undefined
@@ -40,13 +39,13 @@ export interface ValidationRule {
 }
 export type Resolve = (reference: string) => unknown
 
-/** Reads a schema of a custom resource, or with `resolve` one of OpenAPI, whatever shape it has. */
+/** Parses a CRD schema, or an OpenAPI schema if `resolve` is given. Tolerates malformed input. */
 export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
   const { fields, name } = resolved(isMapping(json) ? json : {}, resolve)
   return new Node(fields, name, resolve)
 }
 
-/** The last schema of a row of references, and what it is called. */
+/** Follows a chain of references to the final schema. */
 function resolved(json: Fields, resolve: Resolve): { readonly fields: Fields; readonly name: string } {
   let fields = json
   let name = ''

@@ -25,7 +25,7 @@ import {
 } from './rules.ts'
 import { selectorProblems } from './selectors.ts'
 
-/** A check from a function that lists what is wrong with a string. */
+/** Creates a check from a function that returns a string's error messages. */
 export const format =
   (faults: (text: string) => readonly (string | false)[]): Check =>
   field =>

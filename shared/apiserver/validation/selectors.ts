@@ -8,7 +8,7 @@ import {
   stringsOf,
 } from '#shared/kube/index.ts'
 
-/** Faults of a label selector; none of one that is not there. */
+/** An absent selector is valid. */
 export function selectorProblems(selector: unknown, field: string): readonly FieldProblem[] {
   const { matchLabels, matchExpressions } = fieldsOf(selector)
   const ofLabels = Object.entries(fieldsOf(matchLabels)).flatMap(([key, value]) => [

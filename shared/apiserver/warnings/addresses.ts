@@ -1,8 +1,8 @@
 import { isFourInSix, parseAddress, printAddress } from '#shared/ip/address.ts'
 
 /**
- * Of an address that is not written as it is meant to be. Source: apimachinery, pkg/util/validation/ip.go. With
- * leading zeros an address of version 4 is read as decimal.
+ * Warns about non-canonical IP addresses. IPv4 octets with leading zeros are read as decimal. Source:
+ * apimachinery, pkg/util/validation/ip.go.
  */
 export function addressWarnings(text: string, path: string): readonly string[] {
   const plain = /^\d+(?:\.\d+){3}$/.test(text) ? text.split('.').map(Number).join('.') : text

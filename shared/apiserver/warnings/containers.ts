@@ -6,12 +6,12 @@ import { fractionWarnings } from './quantities.ts'
 export interface PodParts {
   readonly spec: Fields
   readonly annotations: Fields
-  /** Where a field of the spec stands. */
+  /** Returns the full path of a Pod spec field. */
   readonly at: (field: string) => string
   readonly annotationAt: (key: string) => string
 }
 
-/** Of all containers of a pod, in the server’s order. Source: kubernetes, pkg/api/pod/warnings.go. */
+/** Returns warnings in API server order. Source: kubernetes, pkg/api/pod/warnings.go. */
 export function containerWarnings(parts: PodParts): readonly string[] {
   const { spec, at } = parts
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(field =>
@@ -35,7 +35,7 @@ function ownWarnings({ container, path }: PlacedContainer, parts: PodParts): rea
   ]
 }
 
-/** Profiles that stand in annotations of old. */
+/** Warns about legacy seccomp and AppArmor annotations. */
 function profileWarnings(
   container: Fields,
   { spec, annotations, annotationAt }: PodParts,
@@ -65,7 +65,7 @@ function profileWarnings(
 
 const localhost = 'localhost/'
 
-/** The field that an annotation stands for; undefined where it stands for none, which equals no field. */
+/** Returns undefined for an unrecognized annotation, so that it never equals the field. */
 function appArmorOf(annotation: unknown): Fields | undefined {
   const text = stringOf(annotation)
   if (text === 'unconfined') return { type: 'Unconfined' }
@@ -75,7 +75,7 @@ function appArmorOf(annotation: unknown): Fields | undefined {
     : undefined
 }
 
-/** Variables that come again without a use of what they were. */
+/** Warns about redefined env vars that do not build on their previous value. */
 function hiddenVariables({ env }: Fields, path: string): readonly string[] {
   const seen = new Set<string>()
   return listOf(env).flatMap((each, index) => {

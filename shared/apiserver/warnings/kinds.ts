@@ -4,14 +4,14 @@ import { fieldsOf, type JsonObject, labelFaults, numberOf, stringOf } from '#sha
 import { storageWarnings } from './quantities.ts'
 import { specWarnings } from './spec.ts'
 
-/** A write that was found valid. */
+/** A write that has passed validation. */
 export interface Written {
-  /** `group/Kind`; of the core group `/Pod`. */
+  /** `group/Kind`, such as `apps/Deployment` or `/Pod`. */
   readonly kind: string
   readonly object: JsonObject
   /** Null for a create. */
   readonly old: JsonObject | null
-  /** Minor of the server’s release. */
+  /** The API server's minor version. */
   readonly minor: number
 }
 
@@ -30,7 +30,7 @@ const namesPods: Readonly<Record<string, boolean>> = {
   '/PodTemplate': false,
 }
 
-/** Warnings of a pod, or of a kind that has a template of pods; none for any other. */
+/** Returns no warnings unless the kind is Pod or has a Pod template. */
 export function podWarnings(written: Written): readonly string[] {
   const { kind, object, old, minor } = written
   if (kind === '/Pod') return old === null ? warningsOfPod(object, minor) : []
@@ -63,7 +63,7 @@ function nameWarnings({ metadata }: JsonObject, use: string): readonly string[] 
 }
 
 function templateWarnings({ kind, object, old, minor }: Written, path: readonly string[]): readonly string[] {
-  // Of a replication controller the server looks at the template as it was.
+  // On a ReplicationController update, the API server checks the old template.
   const source = kind === '/ReplicationController' && old !== null ? old : object
   const template = path.reduce<unknown>((value, name) => fieldsOf(value)[name], source)
   return [
@@ -73,7 +73,7 @@ function templateWarnings({ kind, object, old, minor }: Written, path: readonly 
   ]
 }
 
-/** Whether the server counts a change as one: of the spec, and of annotations too where it is a deployment. */
+/** The generation increases when the spec changes, or a Deployment's annotations. */
 function isNewGeneration({ kind, object, old }: Written): boolean {
   const annotations = (one: JsonObject | null): unknown => fieldsOf(fieldsOf(one).metadata).annotations ?? {}
   const part = kind === '/PodTemplate' ? 'template' : 'spec'
@@ -103,7 +103,7 @@ function scheduleWarnings({ spec }: JsonObject): readonly string[] {
     : []
 }
 
-/** @param part of the path as the server writes it, which is otherwise for updates */
+/** @param suffix The API server appends `.Spec` to the path on updates. */
 function claimWarnings({ spec }: JsonObject, part: string): readonly string[] {
   const { volumeClaimTemplates } = fieldsOf(spec)
   const claims = Array.isArray(volumeClaimTemplates) ? volumeClaimTemplates : []

@@ -8,7 +8,7 @@ import {
   stringsOf,
 } from '#shared/kube/index.ts'
 
-/** Labels of nodes that have gone out of use. Source: kubernetes, pkg/api/node/util.go. */
+/** Source: kubernetes, pkg/api/node/util.go. */
 const deprecated: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
   'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
@@ -26,7 +26,7 @@ const deprecated: Readonly<Record<string, string>> = {
 
 const messageOf = (label: string): string => stringOf(ownValue(deprecated, label))
 
-/** Of the labels by which nodes are chosen. */
+/** Warns about deprecated labels in the node selector and node affinity. */
 export function nodeWarnings(spec: Fields, at: (path: string) => string): readonly string[] {
   const chosen = Object.keys(fieldsOf(spec.nodeSelector)).filter(label => messageOf(label) !== '')
   return [
@@ -54,7 +54,7 @@ function affinityWarnings(affinity: Fields, at: (path: string) => string): reado
   ]
 }
 
-/** @param isPreferred what is only preferred is not refused for a value that no label can have */
+/** @param isPreferred In preferred terms, invalid label values are warnings instead of errors. */
 function termWarnings(term: unknown, path: string, isPreferred = false): readonly string[] {
   return listOf(fieldsOf(term).matchExpressions).flatMap((each, index) => {
     const { key, values } = fieldsOf(each)
@@ -68,7 +68,7 @@ function termWarnings(term: unknown, path: string, isPreferred = false): readonl
   })
 }
 
-/** Of a label that is named at a path of its own. */
+/** Warns if a label key is deprecated. */
 export function topologyWarnings(label: string, path: string): readonly string[] {
   const message = messageOf(label)
   return message === '' ? [] : [`${path}: ${label} is ${message}`]

@@ -14,7 +14,7 @@ interface Port {
   readonly hostIp: string
 }
 
-/** Ports of all containers that are in each other’s way, or named alike. */
+/** Warns about conflicting ports and duplicate port names across all containers. */
 export function portWarnings(containers: readonly PlacedContainer[]): readonly string[] {
   const ports = containers.flatMap(({ container, path }) =>
     listOf(container.ports).map((each, index) => portOf(fieldsOf(each), `${path}.ports[${index}]`)),

@@ -1,7 +1,7 @@
 import { type Fields, fieldsOf, ownValue } from '#shared/kube/index.ts'
 import { type Amount, parseAmount, printAmount, roundedUp } from '#shared/quantity/quantity.ts'
 
-/** A quantity that is no whole number of bytes, in the server’s words; empty where it is one, or absent. */
+/** Warns about a quantity that is not a whole number of bytes. */
 export function fractionWarnings(list: unknown, resource: string, path: string): readonly string[] {
   const value = ownValue(fieldsOf(list), resource)
   if (typeof value !== 'string' && typeof value !== 'number') return []
@@ -11,13 +11,13 @@ export function fractionWarnings(list: unknown, resource: string, path: string):
   return [`${path}[${resource}]: fractional byte value ${text} is invalid, must be an integer`]
 }
 
-/** What is finer than thousandths counts as one of them. */
+/** Rounds up to milli-units first. */
 function isWhole(amount: Amount): boolean {
   const { unscaled, exponent } = roundedUp(amount, -3)
   return exponent >= 0 || unscaled % 10n ** BigInt(-exponent) === 0n
 }
 
-/** Of the spec of a PersistentVolumeClaim. Source: kubernetes, pkg/api/persistentvolumeclaim/util.go. */
+/** Checks a PVC spec. Source: kubernetes, pkg/api/persistentvolumeclaim/util.go. */
 export function storageWarnings(spec: Fields, path: string): readonly string[] {
   const { requests, limits } = fieldsOf(spec.resources)
   return [

@@ -6,14 +6,14 @@ import { fractionWarnings } from './quantities.ts'
 import { volumeWarnings } from './volumes.ts'
 
 export interface Template {
-  /** A pod, or what has `metadata` and `spec` of one. */
+  /** A Pod or a Pod template. */
   readonly template: Fields
-  /** Where it stands; empty for a pod itself. */
+  /** The template's path, or empty for a Pod. */
   readonly path: string
   readonly minor: number
 }
 
-/** Of a pod or a template. Source: kubernetes, pkg/api/pod/warnings.go. */
+/** Source: kubernetes, pkg/api/pod/warnings.go. */
 export function specWarnings({ template, path, minor }: Template): readonly string[] {
   const spec = fieldsOf(template.spec)
   const annotations = fieldsOf(fieldsOf(template.metadata).annotations)
@@ -92,7 +92,7 @@ function seccompWarnings(spec: Fields, annotations: Fields, at: At): readonly st
     : []
 }
 
-/** Host aliases of one address, pull secrets of one name or of none. */
+/** Warns about duplicate host alias IPs and duplicate or empty pull secret names. */
 function repeatedWarnings(spec: Fields, at: At): readonly string[] {
   const values = (list: unknown, name: string): readonly string[] =>
     listOf(list).map(each => stringOf(fieldsOf(each)[name]))

@@ -1,7 +1,6 @@
 import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 
-/** Kinds of volumes that have gone out of use. */
 const deprecated: Readonly<Record<string, string>> = {
   photonPersistentDisk: 'deprecated in v1.11, non-functional in v1.16+',
   scaleIO: 'deprecated in v1.16, non-functional in v1.22+',
@@ -13,13 +12,13 @@ const deprecated: Readonly<Record<string, string>> = {
   rbd: 'deprecated in v1.28, non-functional in v1.31+',
 }
 
-/** What the server calls a field in these warnings. */
+/** Field names that the API server spells differently in warnings. */
 const written: Readonly<Record<string, string>> = { storageos: 'storageOS' }
 
-/** From this release on servers make no volumes of Git repositories. */
+/** The minor version that disabled gitRepo volumes by default. */
 const firstWithoutGit = 33
 
-/** Of the volumes of a pod. Source: kubernetes, pkg/api/pod/warnings.go. */
+/** Source: kubernetes, pkg/api/pod/warnings.go. */
 export function volumeWarnings(
   spec: Fields,
   at: (field: string) => string,
@@ -74,7 +73,7 @@ function projectedWarnings(projected: Fields, name: string): readonly string[] {
   ]
 }
 
-/** Files that a source of a projected volume makes. */
+/** Returns the files that a projected volume source creates. */
 function pathsOf(source: Fields): readonly Mapped[] {
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = source
   const items = (of: unknown): unknown => fieldsOf(of).items
@@ -105,7 +104,7 @@ function certificatePaths(certificate: Fields): readonly Mapped[] {
 const mapped = (items: unknown, source: string): readonly Mapped[] =>
   listOf(items).map(each => ({ path: stringOf(fieldsOf(each).path), source }))
 
-/** Files of one path, and those whose path goes through another one. */
+/** Finds paths that are equal, or where one is a parent of the other. */
 function overlaps(groups: readonly (readonly Mapped[])[]): readonly string[] {
   const earlier: Mapped[] = []
   return groups.flat().flatMap(each => {

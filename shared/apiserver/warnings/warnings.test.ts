@@ -10,7 +10,7 @@ const deployment = (more: object = {}): JsonObject =>
 const noSelector =
   '.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod'
 
-// The texts are held against a server by test/cases/admission/own/O16.yaml.
+// test/cases/admission/own/O16.yaml verifies these messages against a real API server.
 describe('warnings of a kind with pods', () => {
   it.each([
     ['a pod', { kind: '/Pod', object: json({ spec }), old: null }, [`spec${noSelector}`]],

@@ -22,15 +22,15 @@ export interface CheckOptions {
 
 export interface Checked {
   readonly expr: Expr
-  /** Type of each node by its id; parameters that nothing decided are `dyn`. */
+  /** Types by node ID. Unresolved type parameters become `dyn`. */
   readonly types: ReadonlyMap<number, Type>
   readonly references: ReadonlyMap<number, Reference>
   readonly issues: readonly Issue[]
-  /** Of the whole expression. */
+  /** The type of the whole expression. */
   readonly type: Type
 }
 
-/** Finds the type of every part of an expression and what its names refer to. */
+/** Type-checks an expression and resolves its references. */
 export function check(expr: Expr, declarations: Declarations, options: CheckOptions): Checked {
   return new Checker(declarations, options).run(expr)
 }
@@ -95,7 +95,7 @@ class Checker {
     }
   }
 
-  /** A name of something declared; null when nothing has it. */
+  /** Resolves a variable or type name. Returns null if it is undeclared. */
   #named(expr: Expr, written: string): Type | null {
     const name = written.startsWith('.') ? written.slice(1) : written
     const variable = this.#variable(name)
@@ -144,7 +144,7 @@ class Checker {
         return found ?? this.#fault(at, `undefined field '${field}'`)
       }
       case 'param':
-        // Nothing is known of it: from now on it may be anything.
+        // Bind the unresolved type parameter to `dyn`.
         this.#fits(types.dyn, type)
         return types.dyn
       default:
@@ -159,7 +159,7 @@ class Checker {
     for (const argument of expr.args) this.#check(argument)
     const name = expr.name.startsWith('.') ? expr.name.slice(1) : expr.name
     if (expr.target === null) return this.#function(expr, name, null)
-    // `sets.contains(a, b)` is a function of that whole name where there is one, else `contains` of `sets`.
+    // `sets.contains(a, b)` is a namespaced function if one exists, otherwise a method call.
     const prefix = qualifiedName(expr.target)
     if (prefix !== null) {
       const whole = `${prefix.replace(/^\./, '')}.${name}`
@@ -218,7 +218,7 @@ class Checker {
     return result === null ? null : { overloads, result }
   }
 
-  /** A signature whose type parameters are variables of this expression. */
+  /** Replaces the signature's type parameters with fresh type variables. */
   #instantiated({ args, result }: Signature): { readonly args: readonly Type[]; readonly result: Type } {
     const own = new Map<string, Type>()
     const collect = (type: Type): void => {
@@ -272,7 +272,7 @@ class Checker {
     return types.map(key ?? this.#variableType(), value ?? this.#variableType())
   }
 
-  /** What an optional entry adds when it is there. */
+  /** Returns the element type of an optional entry. */
   #unwrapped(expr: Expr, type: Type): Type {
     const inside = insideOptional(type)
     if (inside === null && type.kind !== 'dyn') this.#mismatch(expr.at, types.optional(type), type)
@@ -335,7 +335,7 @@ class Checker {
     this.#scope = this.#scope?.parent ?? null
   }
 
-  /** Types of the first and, where there is one, the second variable of a macro. */
+  /** Returns the types of a comprehension's first and second iteration variables. */
   #elementTypes({ range, second }: Comprehension, type: Type): readonly [Type, Type] {
     switch (type.kind) {
       case 'list':
@@ -361,7 +361,7 @@ class Checker {
     if (!this.#fits(wanted, type)) this.#mismatch(expr.at, wanted, type)
   }
 
-  /** Whether one type may stand for the other; what was learned of type variables stays. */
+  /** On success, also records the new type variable bindings. */
   #fits(wanted: Type, given: Type): boolean {
     const known = assign(this.#known, wanted, given)
     if (known === null) return false
@@ -398,7 +398,7 @@ interface Resolution {
   readonly result: Type
 }
 
-/** `a.b.c` as one name; null for anything that is not names joined by dots. */
+/** Returns null unless the expression is a dotted name such as `a.b.c`. */
 function qualifiedName(expr: Expr): string | null {
   if (expr.kind === 'ident') return expr.name
   if (expr.kind !== 'select' || expr.testOnly) return null

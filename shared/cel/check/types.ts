@@ -1,4 +1,4 @@
-/** Static types of expressions, and how one may stand for another (cel-go’s checker, 0.26). */
+/** Static types and assignability. Source: cel-go 0.26, checker. */
 
 export type SimpleKind =
   | 'bool'
@@ -11,7 +11,7 @@ export type SimpleKind =
   | 'timestamp'
   | 'duration'
   | 'dyn'
-  /** Of an expression that is at fault already: it fits everywhere, so that one fault is told once. */
+  /** The type of an invalid expression. It matches every type, so errors do not cascade. */
   | 'error'
 
 export type Type =
@@ -20,11 +20,11 @@ export type Type =
   | { readonly kind: 'map'; readonly key: Type; readonly value: Type }
   /** A type with fields, known to a `TypeProvider` by its name. */
   | { readonly kind: 'struct'; readonly name: string }
-  /** A type whose inside expressions cannot see: `kubernetes.URL`, `optional_type(T)`. */
+  /** A type with no accessible fields, such as `kubernetes.URL` or `optional_type(T)`. */
   | { readonly kind: 'opaque'; readonly name: string; readonly parameters: readonly Type[] }
-  /** The type of a type: that of `int` itself is `type(int)`. */
+  /** The type of a type value. For example, `int` has type `type(int)`. */
   | { readonly kind: 'type'; readonly of: Type | null }
-  /** Stands for any one type within an overload, or for one not yet known. */
+  /** A type parameter of an overload, or an unresolved type variable. */
   | { readonly kind: 'param'; readonly name: string }
 
 const simple = <K extends SimpleKind>(kind: K): { readonly kind: K } => ({ kind })
@@ -50,7 +50,7 @@ export const types = {
   param: (name: string): Type => ({ kind: 'param', name }),
 } as const
 
-/** A type as the server’s messages write it. */
+/** Formats a type for checker error messages. */
 export function formatType(type: Type): string {
   switch (type.kind) {
     case 'error':
@@ -73,7 +73,7 @@ export function formatType(type: Type): string {
   }
 }
 
-/** Name of a type at run time: what is inside containers does not show. */
+/** Runtime type names do not include type parameters. */
 export function typeNameOfType(type: Type): string {
   switch (type.kind) {
     case 'list':
@@ -95,7 +95,7 @@ export function typeNameOfType(type: Type): string {
   }
 }
 
-/** A type by its full name, as the server names what an expression evaluates to. */
+/** Formats a type with runtime names and parameters, as in result type errors. */
 export function typeText(type: Type): string {
   const inside = parametersOf(type)
   const name = typeNameOfType(type)
@@ -107,12 +107,11 @@ export const isSameType = (one: Type, other: Type): boolean =>
 
 export const isDynamic = ({ kind }: Type): boolean => kind === 'dyn' || kind === 'error'
 
-/** The type inside an optional one; null for a type that is not optional. */
+/** Returns null if the type is not optional. */
 export function insideOptional(type: Type): Type | null {
   return type.kind === 'opaque' && type.name === 'optional_type' ? (type.parameters[0] ?? null) : null
 }
 
-/** Types that stand inside a type, in their order. */
 export function parametersOf(type: Type): readonly Type[] {
   switch (type.kind) {
     case 'list':
@@ -128,7 +127,6 @@ export function parametersOf(type: Type): readonly Type[] {
   }
 }
 
-/** The same type with other types inside. */
 function withParameters(type: Type, parameters: readonly Type[]): Type {
   const [first, second] = parameters
   if (type.kind === 'opaque') return { ...type, parameters }
@@ -138,7 +136,7 @@ function withParameters(type: Type, parameters: readonly Type[]): Type {
   return type.kind === 'map' && second !== undefined ? types.map(first, second) : type
 }
 
-/** What stands for type parameters so far. Never changed in place: a failed attempt leaves no trace. */
+/** Type parameter bindings. Immutable, so a failed unification needs no rollback. */
 export class Substitutions {
   readonly #bound: ReadonlyMap<string, Type>
 
@@ -154,7 +152,7 @@ export class Substitutions {
     return new Substitutions(new Map(this.#bound).set(name, type))
   }
 
-  /** A type with all that is known put in; what is not known stays, or becomes `dyn`. */
+  /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unknownToDyn`. */
   apply(type: Type, unknownToDyn = false): Type {
     const bound = this.of(type)
     if (bound !== undefined) return this.apply(bound, unknownToDyn)
@@ -168,10 +166,7 @@ export class Substitutions {
   }
 }
 
-/**
- * Substitutions under which a value of `given` may stand where `wanted` is wanted.
- * @returns null when there are none
- */
+/** Returns the substitutions that make `source` assignable to `target`, or null. */
 export function assign(known: Substitutions, wanted: Type, given: Type): Substitutions | null {
   if (given.kind === 'param') {
     const found = bind(known, wanted, given.name)
@@ -206,7 +201,7 @@ export function assignAll(
 const isNullable = ({ kind }: Type): boolean =>
   kind === 'null' || kind === 'opaque' || kind === 'struct' || kind === 'timestamp' || kind === 'duration'
 
-/** Lets `type` stand for the parameter `name`, or for what stands for it already. */
+/** Binds the parameter to `type`, or unifies `type` with its existing binding. */
 function bind(known: Substitutions, type: Type, name: string): Substitutions | null {
   if (type.kind === 'param' && type.name === name) return known
   const bound = known.of(types.param(name))
@@ -218,7 +213,7 @@ function bind(known: Substitutions, type: Type, name: string): Substitutions | n
   return occurs(assigned, name, general) ? assigned : assigned.with(name, general)
 }
 
-/** A parameter may not stand for something that it is part of. */
+/** The occurs check: a parameter cannot be bound to a type that contains it. */
 function occurs(known: Substitutions, name: string, type: Type): boolean {
   if (type.kind === 'param') {
     if (type.name === name) return true
@@ -228,7 +223,7 @@ function occurs(known: Substitutions, name: string, type: Type): boolean {
   return parametersOf(type).some(parameter => occurs(known, name, parameter))
 }
 
-/** Of two types that go together, the one that says less. */
+/** Returns the less specific of two compatible types. */
 export function moreGeneral(one: Type, other: Type): Type {
   return isLessSpecific(one, other) ? one : other
 }

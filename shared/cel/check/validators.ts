@@ -6,13 +6,13 @@ import { CelError, ServerPanic } from '../values/value.ts'
 import { formatType, insideOptional, isSameType, type Type, types } from './types.ts'
 
 export interface ValidateOptions {
-  /** Whether durations, moments and patterns that are written out are read; servers do from 1.29 on. */
+  /** Validates duration, timestamp and regex literals, as Kubernetes does since 1.29. */
   readonly literals: boolean
 }
 
 /**
- * What servers look at once the types are right: literals whose elements are of several types, which only
- * the list of `format` may be, and durations, moments and patterns that are written out.
+ * Runs after type checking. Rejects invalid literals, and list or map literals with mixed types except in
+ * `format` arguments.
  */
 export function validate(
   expr: Expr,
@@ -76,7 +76,7 @@ function isTimestamp({ literal }: Literal): boolean {
   return parsed !== null && !(parsed instanceof CelError)
 }
 
-/** The receiver of `matches` is no argument: the first is the pattern, or the text of the global form. */
+/** Only the first argument is checked. In the global form of `matches`, that is the text. */
 const isPattern = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 
@@ -107,7 +107,7 @@ function mapIssues({ entries }: MapLiteral, given: (of: Expr) => Type): readonly
   return issues
 }
 
-/** @throws ServerPanic for an optional part of which nothing is known: the server falls over it */
+/** @throws ServerPanic if the type is not known to be optional, as the API server panics too. */
 function inside(type: Type): Type {
   const found = insideOptional(type)
   if (found === null) throw new ServerPanic('runtime error: index out of range [0] with length 0')

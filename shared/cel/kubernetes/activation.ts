@@ -11,12 +11,12 @@ export interface GroupVersionResource {
   readonly resource: string
 }
 
-/** A request as admission sees it. Empty texts stand for what was not said. */
+/** The attributes of an admission request. Unset strings are empty. */
 export interface RequestAttributes {
-  /** What the object was converted to for the policy. */
+  /** The kind and resource after conversion for the policy. */
   readonly kind: GroupVersionKind
   readonly resource: GroupVersionResource
-  /** What the client asked for. */
+  /** The kind and resource that the client requested. */
   readonly requestKind: GroupVersionKind
   readonly requestResource: GroupVersionResource
   readonly subResource: string
@@ -25,7 +25,7 @@ export interface RequestAttributes {
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
   readonly user: Subject
   readonly dryRun: boolean
-  /** CreateOptions and their like, as JSON; null where there are none. */
+  /** CreateOptions, UpdateOptions and so on, as JSON. Null if there are none. */
   readonly options: unknown
 }
 
@@ -37,7 +37,7 @@ const record = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
   return fields
 }
 
-/** Fields that are empty are absent, as the server leaves them out. */
+/** Mimics Go's `omitempty`. */
 const filled = (fields: JsonFields): JsonFields =>
   record(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
 
@@ -79,12 +79,12 @@ const namespaceMetadata = [
   ...['deletionGracePeriodSeconds', 'labels', 'annotations', 'finalizers'],
 ]
 
-/** The value of `namespaceObject`, as JSON: of the metadata what policies may see. */
+/** The value of `namespaceObject`, limited to the metadata fields that policies can see. */
 export function namespaceJson(namespace: unknown): JsonFields {
   const { metadata, spec, status } = fieldsOf(namespace)
   const own = fieldsOf(metadata)
   const given = filled(record(namespaceMetadata.map(name => [name, own[name]] as const)))
-  // It is a time that may not be set, which the server writes all the same.
+  // The API server serializes this field even if it is unset.
   const created = ['creationTimestamp', own.creationTimestamp ?? null] as const
   return record([
     ['metadata', record([...Object.entries(given), created])],
@@ -96,23 +96,23 @@ export function namespaceJson(namespace: unknown): JsonFields {
 const fieldsOf = (value: unknown): JsonFields =>
   record(typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [])
 
-/** What the expressions of a policy or webhook are evaluated with. */
+/** The inputs to a policy's or webhook's expressions. */
 export interface AdmissionInput {
-  /** The object as JSON; null where the request has none. */
+  /** Null if the request has no object. */
   readonly object: unknown
   readonly oldObject: unknown
-  /** The parameter as JSON; null where the policy has none, or its binding names none. */
+  /** Null if the policy has no `paramKind` or the binding has no `paramRef`. */
   readonly params: unknown
   readonly request: RequestAttributes
-  /** The namespace as JSON; null for requests that are in none, and for those of namespaces. */
+  /** Null for cluster-scoped requests, including requests for a Namespace. */
   readonly namespaceObject: unknown
-  /** Null where an expression has no authorizer, though what it uses may have been compiled with one. */
+  /** Null if the expression has no authorizer, even if its variables were compiled with one. */
   readonly authorize: AuthorizationLookup | null
   /** Values of a dialect's additional variables. */
   readonly extras?: ReadonlyMap<string, Value>
 }
 
-/** Values of the variables, each made once; `variables` is asked for at each use. */
+/** Resolves variables lazily and caches them, except for `variables` itself. */
 export function admissionActivation(input: AdmissionInput, variables: () => Value): Activation {
   const made = new Map<string, Result | undefined>()
   return {

@@ -6,9 +6,8 @@ import type {
 } from '#shared/rbac/request.ts'
 
 /**
- * Answers of an authorizer that are known already. Evaluate with `lookUp`; where the outcome is
- * `unanswered`, find the answer (a SubjectAccessReview, or rules that were read), `add` it, and evaluate
- * again. The server too keeps its decisions for as long as one request is admitted.
+ * Caches authorizer decisions, as the API server does for the duration of a request. If an evaluation needs a
+ * missing decision, resolve it with a SubjectAccessReview or RBAC, `add` it and evaluate again.
  */
 export class KnownAnswers {
   readonly #answers = new Map<string, AuthorizationAnswer>()
@@ -19,7 +18,6 @@ export class KnownAnswers {
     this.#answers.set(keyOf(question), answer)
   }
 
-  /** What was answered does not hold any more, and nothing has taken its place. */
   remove(question: AuthorizationQuestion): void {
     this.#answers.delete(keyOf(question))
   }
@@ -37,7 +35,7 @@ function keyOf(question: AuthorizationQuestion): string {
   return JSON.stringify([question.kind, question.verb, about, username, uid, groups, [...(extra ?? [])]])
 }
 
-/** The spec of a SubjectAccessReview that asks the same. */
+/** Builds the equivalent SubjectAccessReview spec. */
 export function reviewSpec(question: AuthorizationQuestion): Readonly<Record<string, unknown>> {
   const { username, uid, groups, extra } = question.subject
   return {
@@ -60,7 +58,7 @@ function resourceAttributes(
     verb,
     version: '*',
     ...Object.fromEntries(named),
-    // A server limits by a raw selector if it can parse it, as the library does.
+    // Like the CEL library, the API server applies a raw selector only if it can parse it.
     ...(fieldSelector === '' ? {} : { fieldSelector: { rawSelector: fieldSelector } }),
     ...(labelSelector === '' ? {} : { labelSelector: { rawSelector: labelSelector } }),
   }

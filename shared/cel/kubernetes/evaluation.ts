@@ -6,14 +6,13 @@ import { CelError, type Value } from '../values/value.ts'
 import { type AdmissionInput, admissionActivation } from './activation.ts'
 import { type DeclaredVariables, LazyVariables } from './variables.ts'
 
-/** What the expressions of one group may cost together, in units of cost (`apis/cel/config.go`). */
+/** Total CEL cost allowed for each group of expressions. Source: `apis/cel/config.go`. */
 export const budgets = {
-  /** Validations of one binding and parameter; what they leave is for their message expressions. */
+  /** Per binding and parameter. Message expressions use the remainder. */
   validations: 10_000_000,
-  /** Audit annotations have one of their own. */
   auditAnnotations: 10_000_000,
   matchConditions: 2_500_000,
-  /** Of each mutation. */
+  /** Per mutation. */
   mutation: 10_000_000,
 } as const
 
@@ -24,34 +23,34 @@ export type Outcome =
   | {
       readonly kind: 'value'
       readonly value: Value
-      /** With that of the variables that it was the first to use. */
+      /** Includes the cost of variables that this expression evaluated first. */
       readonly cost: number
       readonly trace: ReadonlyMap<number, Observed>
     }
   | {
       readonly kind: 'error'
-      /** As the server words it. */
+      /** The API server's error message. */
       readonly message: string
       readonly cost: number
       readonly trace: ReadonlyMap<number, Observed>
     }
-  /** Nothing of the group is evaluated any more. */
+  /** No further expressions in the group are evaluated. */
   | { readonly kind: 'outOfBudget'; readonly message: string }
-  /** The answer to a question is missing: ask it, and evaluate the group anew. */
+  /** An authorizer decision is missing. Resolve it and evaluate the group again. */
   | { readonly kind: 'unanswered'; readonly question: AuthorizationQuestion }
 
 export interface GroupOptions {
   readonly input: AdmissionInput
   readonly variables: DeclaredVariables
-  /** One of `budgets`, or what another group left. */
+  /** One of `budgets`, or another group's remainder. */
   readonly budget: number
   readonly trace?: boolean
   readonly isCancelled?: () => boolean
 }
 
 /**
- * Expressions that are evaluated together, such as the validations of a policy for one binding and
- * parameter: variables are evaluated once for all of them, and costs come from one budget.
+ * Expressions that share a cost budget and variable values, such as a policy's validations for one binding
+ * and parameter.
  */
 export class EvaluationGroup {
   readonly #options: GroupOptions
@@ -68,7 +67,6 @@ export class EvaluationGroup {
     )
   }
 
-  /** What is left of the budget. */
   get remaining(): number {
     return this.#remaining
   }

@@ -1,6 +1,6 @@
 import { reservedWords } from './structs.ts'
 
-/** Names of fields as rules write them, where they are no names of the language (`pkg/cel/escaping.go`). */
+/** Escapes for field names that are not valid CEL identifiers. Source: `pkg/cel/escaping.go`. */
 
 const words: ReadonlyMap<string, string> = new Map([
   ['__', 'underscores'],
@@ -9,7 +9,7 @@ const words: ReadonlyMap<string, string> = new Map([
   ['/', 'slash'],
 ])
 
-/** Null for a name that no rule can write. */
+/** Returns null if the name cannot be escaped. */
 export function escapeName(name: string): string | null {
   if (name === '' || /^[0-9]/.test(name) || /[^a-zA-Z0-9\-./_]/.test(name)) return null
   if (reservedWords.has(name)) return `__${name}__`
@@ -18,7 +18,7 @@ export function escapeName(name: string): string | null {
 
 const unescaped = new Map([...words].map(([part, word]) => [word, part] as const))
 
-/** Null for a text that is no escaped name. */
+/** Returns null if the text contains an invalid escape. */
 export function unescapeName(text: string): string | null {
   let isWrong = false
   const name = text.replace(/__([^_]+)__/g, (whole, word: string) => {

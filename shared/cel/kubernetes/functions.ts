@@ -4,12 +4,12 @@ import { comprehensionLibrary } from '../libraries/comprehensions.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'
 import { optionalLibrary } from '../libraries/optionals.ts'
 
-/** A function or macro by which an expression may be written. */
+/** A function or macro that is available to expressions. */
 export interface KnownFunction {
   readonly name: string
   /** Called on a value, as in `text.startsWith('a')`. */
   readonly isMember: boolean
-  /** Types of the receivers that it has, e.g. `string`, `list(dyn)`; empty where it is no member. */
+  /** Receiver types, such as `string` or `list(dyn)`. Empty for a global function. */
   readonly receivers: readonly string[]
   /** The first of its signatures, e.g. `(string) -> bool`. */
   readonly signature: string
@@ -41,7 +41,7 @@ const macros: readonly Macro[] = [
   macro('transformMap', '(key, item, value) -> map', 32, collections),
 ]
 
-/** Functions and macros that a server of a release has, by name; operators left out. */
+/** Lists the functions and macros of a Kubernetes version, sorted by name. Excludes operators. */
 export function functionsOf(minor: number): readonly KnownFunction[] {
   const libraries = [optionalLibrary, comprehensionLibrary, ...kubernetesLibraries].filter(
     ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,

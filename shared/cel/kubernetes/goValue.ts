@@ -18,22 +18,21 @@ import {
 import { ObjectValue } from './patchTypes.ts'
 
 /**
- * What the server’s own language holds of a value (`Value()` of cel-go), which is what it puts into the fields
- * of an `Object{…}`: JSON where it is that already, else a value that stays what it is. Whole numbers that a
- * JavaScript number cannot hold are bigints.
+ * The Go value of a CEL value (cel-go's `Value()`), as stored in the fields of an `Object{…}`. Non-JSON
+ * values are wrapped in `ForeignValue`, and unsafe integers are bigints.
  */
 export type GoValue = null | boolean | number | bigint | string | ForeignValue | readonly GoValue[] | GoFields
 
-/** Has no prototype: names come from a cluster. */
+/** Has no prototype, because the keys are untrusted. */
 export interface GoFields {
   readonly [name: string]: GoValue
 }
 
-/** What is no JSON, e.g. a length of time, or a list that an expression wrote down in another one. */
+/** A Go value that is not JSON, such as a duration or a nested list literal. */
 export class ForeignValue {
-  /** As `%T`, e.g. `time.Duration`. */
+  /** Go's `%T`, such as `time.Duration`. */
   readonly type: string
-  /** An error where a part of an object has no form. */
+  /** An error if the value could not be converted. */
   readonly held: Value | CelError
 
   constructor(type: string, held: Value | CelError) {
@@ -41,12 +40,12 @@ export class ForeignValue {
     this.held = held
   }
 
-  /** As `%v`. */
+  /** Formats like Go's `%v`. */
   toString(): string {
     return this.held instanceof CelError ? this.held.message : goPlain(this.held)
   }
 
-  /** As `%#v`. */
+  /** Formats like Go's `%#v`. */
   get literal(): string {
     const { type, held } = this
     return held instanceof CelError || type.startsWith('*') ? pointer(type) : goLiteral(held)
@@ -83,7 +82,7 @@ export function goValueOf(value: Value): GoValue {
     return fields instanceof CelError ? failed(fields) : fields
   }
   const type = opaqueTypes.get(typeNameOf(value))
-  // Values of authorizers, and all variables as one, are handed to nobody.
+  // Authorizer values and the `variables` map have no Go representation.
   return type === undefined ? failed(new CelError('no such overload')) : new ForeignValue(type, value)
 }
 
@@ -96,10 +95,10 @@ function listOf(list: ListValue): GoValue {
   return new ForeignValue(list instanceof StringList ? '[]string' : '[]ref.Val', list)
 }
 
-/** Levels of JSON that are taken over; what lies deeper is null. No object of sense is this deep. */
+/** Recursion limit, far beyond any real object. Deeper values become null. */
 const deepest = 1000
 
-/** JSON that an expression handed on as it was. */
+/** Converts JSON that passed through an expression unchanged. */
 function nativeOf(value: Value, depth = 0): GoValue {
   if (depth > deepest) return null
   if (value instanceof ListValue) return Array.from(value, each => nativeOf(each, depth + 1))
@@ -110,7 +109,7 @@ function nativeOf(value: Value, depth = 0): GoValue {
   return fields
 }
 
-/** Lists and maps that are written down in a field are opened; those in them are not. */
+/** Converts list and map literals that are direct field values, but not nested ones. */
 export function goFieldsOf({ fields }: ObjectValue): GoFields | CelError {
   const converted: Record<string, GoValue> = Object.create(null)
   for (const [name, value] of fields) {

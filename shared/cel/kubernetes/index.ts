@@ -1,7 +1,6 @@
 /**
- * Expressions of Kubernetes as its API server compiles and evaluates them: those of admission policies
- * and webhooks (`PolicyCompiler`, `EvaluationGroup`), with the values that mutating policies make, and
- * the validation rules of custom resources (`RuleCompiler`), whose values are typed by a schema.
+ * Kubernetes CEL environments: admission policies and webhooks (`PolicyCompiler`, `EvaluationGroup`) and CRD
+ * validation rules (`RuleCompiler`).
  */
 
 export {

@@ -5,8 +5,8 @@ import { equal } from '../values/equality.ts'
 import { CelError, MapValue, OpaqueValue, type Result, type Value, withoutOptional } from '../values/value.ts'
 
 /**
- * `Object{…}`, `Object.spec{…}` and `JSONPatch{…}`, which mutating policies make. Every field compiles;
- * whether the types’ names are those of the fields that they stand in is looked at when it is applied.
+ * The `Object` and `JSONPatch` types of mutating policies. Any `Object` field compiles, and type names are
+ * checked against field paths when the patch is applied.
  */
 export const objectType = types.struct('Object')
 export const jsonPatchType = types.struct('JSONPatch')
@@ -26,7 +26,7 @@ export const patchTypes: TypeProvider = {
     isObjectName(struct) ? types.dyn : struct === 'JSONPatch' ? patchFields.get(field) : undefined,
 }
 
-/** A value of `Object` or of a type below it. */
+/** A value of `Object` or a nested type such as `Object.spec`. */
 export class ObjectValue extends OpaqueValue {
   readonly type: Type
   readonly typeName: string
@@ -74,7 +74,6 @@ export class JsonPatchValue extends OpaqueValue {
   readonly op: string
   readonly path: string
   readonly from: string
-  /** Undefined where none was given. */
   readonly value: Value | undefined
 
   constructor(op: string, path: string, from: string, value: Value | undefined) {
@@ -125,7 +124,6 @@ function hasSameFields(one: ReadonlyMap<string, Value>, other: ReadonlyMap<strin
   return true
 }
 
-/** Makes a value of one of these types. */
 export function constructPatch(type: Type, fields: ReadonlyMap<string, Value>): Result {
   const name = type.kind === 'struct' ? type.name : ''
   if (isObjectName(name)) return new ObjectValue(name, fields)
@@ -147,11 +145,8 @@ function goType(value: Value): string {
 }
 
 /**
- * Where the name of a type is not the path of fields to it: `Object.spec{…}` may stand in the field
- * `spec` of `Object{…}` alone, and in lists and maps of it. Empty where all are in their places. The server
- * does not look into an optional that holds one, nor into lists that were added up.
- *
- * @param value what stands at the root; its own type’s name begins the path
+ * Returns an error for each type name that does not match its field path. For example, `Object.spec{…}` is
+ * valid only under `spec`. Like the API server, skips objects inside optionals and concatenated lists.
  */
 export function misplacedTypes(value: ObjectValue): readonly string[] {
   const faults: string[] = []

@@ -9,11 +9,11 @@ import { constructPatch, jsonPatchType, objectType, patchTypes } from './patchTy
 import { admissionStructs, firstOf, namespaceType, providerOf, requestType } from './structs.ts'
 import { DeclaredVariables, variablesType } from './variables.ts'
 
-/** Where an expression stands, which decides what it may use and what it must be. */
+/** An expression's role determines its available variables and required result type. */
 export type ExpressionPlace =
   | 'webhookMatchCondition'
   | 'policyMatchCondition'
-  /** The same when it is written: variables are not known to it yet. */
+  /** A match condition in a policy that is being written, which cannot use `variables`. */
   | 'newPolicyMatchCondition'
   | 'validation'
   | 'messageExpression'
@@ -26,7 +26,7 @@ interface PlaceRules {
   readonly returns: readonly Type[]
   readonly hasAuthorizer: boolean
   readonly hasVariables: boolean
-  /** Where the policy has any. */
+  /** Applies only if the policy has a `paramKind`. */
   readonly hasParams: boolean
   readonly hasPatchTypes: boolean
 }
@@ -46,13 +46,13 @@ const places: Readonly<Record<ExpressionPlace, PlaceRules>> = {
 }
 
 export interface PolicyOptions {
-  /** Minor of the release whose language may be used; see `usableMinor`. */
+  /** The Kubernetes minor version whose CEL features are available. See `usableMinor`. */
   readonly minor: number
-  /** Whether the policy names a kind of parameters: `params` is unknown otherwise. */
+  /** Whether the policy has a `paramKind`. If not, `params` is undeclared. */
   readonly hasParams: boolean
-  /** False while a policy is written that declares none: the server does not know the word then. */
+  /** False when validating a new policy without variables, where `variables` is undeclared. */
   readonly hasVariables?: boolean
-  /** Types of `object`, `oldObject` and `params` where they are to be checked against a schema. */
+  /** Schema types for type-checking `object`, `oldObject` and `params`. */
   readonly typed?: TypedVariables
   /** Another engine's variant of the language. */
   readonly dialect?: Dialect
@@ -66,22 +66,21 @@ export interface Dialect {
 }
 
 export interface TypedVariables {
-  /** Types that the others name. */
+  /** Resolves the struct types that `object` and `params` refer to. */
   readonly provider: TypeProvider
-  /** Of `object` and `oldObject`; anything where it is not known. */
+  /** The type of `object` and `oldObject`. Defaults to `dyn`. */
   readonly object?: Type
   readonly params?: Type
 }
 
 /**
- * Minor of the release whose language an expression may use. What is written anew may use what the
- * server’s least compatible version knows, which is one minor behind unless it was set otherwise; what
- * is stored is read with everything the server has.
+ * New expressions are limited to the server's minimum compatibility version, which defaults to the previous
+ * minor. Stored expressions can use all of the server's features.
  */
 export const usableMinor = (serverMinor: number, mode: 'stored' | 'new'): number =>
   mode === 'stored' ? serverMinor : serverMinor - 1
 
-/** Compiles the expressions of one policy or webhook. Variables have to be added in their order. */
+/** Compiles the expressions of one policy or webhook. Add variables in declaration order. */
 export class PolicyCompiler {
   readonly #options: PolicyOptions
   readonly #variables = new DeclaredVariables()
@@ -91,7 +90,7 @@ export class PolicyCompiler {
     this.#options = options
   }
 
-  /** Compiles a variable; what is compiled from now on may use it. */
+  /** Compiles a variable and makes it available to later expressions. */
   addVariable(name: string, expression: string): Compiled {
     const compiled = this.compile('variable', expression)
     this.#variables.add(name, compiled)
@@ -103,12 +102,11 @@ export class PolicyCompiler {
     return this.#environment(rules).compile(expression, { returns })
   }
 
-  /** All variables that were added. */
   get variables(): DeclaredVariables {
     return this.#variables
   }
 
-  /** Environments are the same for all places with the same rules, and variables appear in them as they are added. */
+  /** Roles with the same rules share an environment, which sees variables as they are added. */
   #environment(rules: Omit<PlaceRules, 'returns'>): Environment {
     const key = JSON.stringify(rules)
     const known = this.#environments.get(key)
@@ -126,7 +124,7 @@ export class PolicyCompiler {
     if (rules.hasVariables && hasVariables) variables.set('variables', variablesType)
     if (rules.hasAuthorizer && dialect === undefined) {
       variables.set('authorizer', authorizerType)
-      // Where types are checked the server declares the authorizer alone.
+      // The API server's type checker does not declare `authorizer.requestResource`.
       if (typed === undefined) variables.set('authorizer.requestResource', resourceCheckType)
     }
     const environment = new Environment({

@@ -8,11 +8,11 @@ import { type DeclaredSchema, declareSchema } from './schemaTypes.ts'
 import { typedValue } from './schemaValues.ts'
 import { providerOf } from './structs.ts'
 
-/** What all rules of one custom resource may cost together. */
+/** The total CEL cost allowed for all rules of one custom resource. */
 export const rulesBudget = 10_000_000
 
 export interface RuleOptions {
-  /** Minor of the release whose language may be used. */
+  /** The Kubernetes minor version whose CEL features are available. */
   readonly minor: number
   /** Schema of the node that has the rules, as JSON. */
   readonly schema: unknown
@@ -23,19 +23,19 @@ export interface RuleOptions {
   readonly resolve?: ResolveReference
 }
 
-/** A rule, or the expression of its message. */
+/** A compiled `rule` or `messageExpression`. */
 export interface Rule {
   readonly compiled: Compiled
-  /** Why it cannot be used, in the server’s words; null where it can. */
+  /** The API server's compile error, or null. */
   readonly fault: string | null
-  /** A rule that looks at the old value runs only where there is one. */
+  /** A rule that uses `oldSelf` runs only if there is an old value. */
   readonly usesOldSelf: boolean
 }
 
 export interface RuleInput {
-  /** Value of the node as JSON; one that is absent or null has no rules to be evaluated. */
+  /** The node's JSON value. Rules are not evaluated for absent or null values. */
   readonly self: unknown
-  /** Undefined where there is no old value. */
+  /** Undefined if there is no old value. */
   readonly oldSelf?: unknown
   readonly costLimit?: number
   readonly trace?: boolean
@@ -56,7 +56,7 @@ export class RuleCompiler {
     this.#environment = declared === null ? null : ruleEnvironment(minor, declared, hasOptionalOldSelf)
   }
 
-  /** Null where the schema’s values cannot be seen by rules at all. */
+  /** Returns null if the schema has no CEL type. */
   rule(expression: string): Rule | null {
     return this.#compile(expression, types.bool, 'cel expression must evaluate to a bool', '')
   }
@@ -111,7 +111,7 @@ function ruleEnvironment(minor: number, declared: DeclaredSchema, hasOptionalOld
       ['oldSelf', oldSelf],
     ]),
     libraries: kubernetesLibraries,
-    // A bare reserved word behind a dot means the field since 1.31.
+    // Since 1.31, reserved words can be used as field names without escaping.
     provider: providerOf(declared.structs, minor >= 31),
   })
 }

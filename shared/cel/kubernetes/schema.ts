@@ -1,11 +1,11 @@
 import { type Fields, fieldsOf, ownValue } from '#shared/kube/index.ts'
 
-/** A schema of OpenAPI or of a custom resource, as far as values and their types go. */
+/** The parts of an OpenAPI or CRD schema that determine CEL types. */
 export interface Schema {
-  /** Empty where it has none. */
+  /** Empty if the schema has no type. */
   readonly type: string
   readonly format: string
-  /** Null where there are none at all, which is not the same as none named. */
+  /** Null if `properties` is absent, which differs from an empty map. */
   readonly properties: ReadonlyMap<string, Schema> | null
   readonly additional: Schema | null
   readonly items: Schema | null
@@ -17,7 +17,7 @@ export interface Schema {
   readonly listKeys: readonly string[]
 }
 
-/** Finds what a `$ref` names; undefined for nothing. */
+/** Resolves a `$ref`. Returns undefined if the target does not exist. */
 export type ResolveReference = (reference: string) => unknown
 
 const plain: Schema = {
@@ -34,10 +34,10 @@ const plain: Schema = {
   listKeys: [],
 }
 
-/** Levels of schemas inside schemas that are read; what lies deeper is an object of nothing. */
+/** Schemas nested deeper than this become empty objects. */
 const deepest = 100
 
-/** Reads a schema from JSON, whatever shape that has. A reference to what it stands in is an object of nothing. */
+/** Parses a schema, tolerating malformed input. A circular reference becomes an empty object. */
 export function readSchema(json: unknown, resolve: ResolveReference = () => undefined): Schema {
   return new Reader(resolve).read(json, [])
 }
@@ -98,7 +98,7 @@ class Reader {
   }
 }
 
-/** What a schema refers to, on its own or as the only one of `allOf`. */
+/** Returns the `$ref` of the schema or of its single-element `allOf`. */
 function referenceOf(fields: Fields): string | null {
   const own = ownValue(fields, '$ref')
   if (typeof own === 'string') return own
@@ -108,7 +108,7 @@ function referenceOf(fields: Fields): string | null {
   return typeof inside === 'string' ? inside : null
 }
 
-/** The first of several types. Built-in kinds name a text or number, such as a quantity, by `oneOf`. */
+/** Uses the first of several types. A `oneOf` of string and number, as in Quantity, is a string. */
 function typeOf(fields: Fields): string {
   const type = ownValue(fields, 'type')
   if (typeof type === 'string') return type
@@ -120,7 +120,7 @@ function typeOf(fields: Fields): string {
 
 const text: Schema = { ...plain, type: 'string' }
 
-/** With the fields that every resource has; a schema that names them all stays as it is. */
+/** Adds `apiVersion`, `kind` and `metadata`, unless the schema already declares all of them. */
 export function withResourceFields(schema: Schema): Schema {
   const properties = schema.properties ?? new Map<string, Schema>()
   const metadata = properties.get('metadata')

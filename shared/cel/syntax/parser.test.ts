@@ -16,7 +16,7 @@ const fault = (source: string): string => {
   }
 }
 
-/** A tree in brackets, operators first. */
+/** Formats an expression as an S-expression. */
 function shown(expr: Expr): string {
   switch (expr.kind) {
     case 'literal':

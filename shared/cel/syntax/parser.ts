@@ -25,13 +25,13 @@ import { unquoteBytes, unquoteString } from './unquote.ts'
 
 export interface SyntaxOptions {
   readonly macros: ReadonlySet<MacroFamily>
-  /** Whether `.?`, `[?` and `{?` are known. */
+  /** Enables the `.?`, `[?` and `{?` syntax. */
   readonly optionalSyntax: boolean
 }
 
 /**
- * Reads an expression and expands its macros.
- * @throws CelSyntaxError at the first fault
+ * Parses an expression and expands its macros.
+ * @throws CelSyntaxError if the expression is invalid
  */
 export function parse(source: string, options: SyntaxOptions): Expr {
   const size = [...source].length
@@ -66,7 +66,7 @@ class Parser extends TokenReader {
     throw new CelSyntaxError(this.issues)
   }
 
-  /** @param start what the grammar allows here, for words */
+  /** @param expected the tokens the grammar allows here, for error messages */
   #expression(start = operandStart): Expr {
     this.#depth += 1
     if (this.#depth > deepest) throw tooDeep()
@@ -88,7 +88,7 @@ class Parser extends TokenReader {
     ])
   }
 
-  /** A chain of `||` or `&&`, made into a balanced tree as the server does. */
+  /** Parses a chain of `||` or `&&` into a balanced tree, as the API server does. */
   #logical(operator: typeof operators.or | typeof operators.and): Expr {
     const next = (): Expr =>
       operator === operators.or ? this.#logical(operators.and) : this.#binary(relations, () => this.#sum())
@@ -148,12 +148,12 @@ class Parser extends TokenReader {
     return this.#build.call({ at: start, start, end: operand.end }, operator, [operand])
   }
 
-  /** Whether a minus stands before a number: then it is part of the literal. */
+  /** A minus sign directly before a number is part of the literal. */
   #isNegativeNumber(): boolean {
     return this.isNext('-') && isNumber(this.ahead(1).kind)
   }
 
-  /** Refuses what cannot follow a sign. */
+  /** Throws if the next token cannot follow the unary operator. */
   #needMember(sign: string): void {
     const token = this.token
     if (startsOperand(token) && token.text !== '-' && token.text !== '!') return
@@ -206,7 +206,6 @@ class Parser extends TokenReader {
     throw token.text === 'in' && next.kind === 'end' ? joined(found, unexpectedEnd(next)) : found
   }
 
-  /** `(…)` behind a name. */
   #arguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
     const open = this.enter(')').start
     const args = this.#list(')', index => this.#expression(index === 0 ? argumentStart : operandStart))
@@ -316,7 +315,7 @@ class Parser extends TokenReader {
     return this.#call({ at: open, start: first.start, end }, name, args, null)
   }
 
-  /** The dotted name that stands directly before a `{`; null when there is none. */
+  /** Consumes a dotted name if `{` follows it; otherwise returns null. */
   #messageName(): string | null {
     const names: string[] = []
     for (let ahead = 0; ; ahead += 2) {
@@ -353,11 +352,11 @@ class Parser extends TokenReader {
     return true
   }
 
-  /** Items up to a closing bracket, which stays; lists and maps may end with a comma, calls may not. */
+  /** Parses items up to, but not including, the closing bracket. */
   #list<T>(closing: ')' | ']' | '}', item: (index: number) => T): readonly T[] {
     const items: T[] = []
     if (this.isNext(closing)) return items
-    // `[,]` and `{,}` are lists and maps of nothing.
+    // `[,]` and `{,}` are valid empty literals.
     if (closing !== ')' && this.isNext(',')) {
       this.take()
       this.#isAfterComma = true
@@ -368,14 +367,13 @@ class Parser extends TokenReader {
       if (!this.isNext(',')) return items
       this.take()
       if (closing === ')') continue
-      // A comma may come last; then only the bracket may follow.
+      // Literals allow a trailing comma; calls do not.
       this.#isAfterComma = true
       if (this.isNext(closing) || !(startsOperand(this.token) || this.isNext('?'))) return items
       this.#isAfterComma = false
     }
   }
 
-  /** True where a literal’s last comma was read. */
   #isAfterComma = false
 
   #closeLiteral(closing: ']' | '}'): Token {

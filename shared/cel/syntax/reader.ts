@@ -3,14 +3,14 @@ import type { CelSyntaxError, Issue } from './issue.ts'
 import type { Token } from './lexer.ts'
 
 /**
- * Goes through tokens, and gets over faults as the server’s parser does: one token too many is left out,
- * a bracket that is missing is done without.
+ * A token stream with the same error recovery as the API server's parser: single-token deletion and
+ * insertion.
  */
 export class TokenReader {
   readonly tokens: readonly Token[]
-  /** Faults that were got over. */
+  /** Syntax errors that the parser recovered from. */
   readonly issues: Issue[]
-  /** Brackets that are open, as what closes them; innermost last. */
+  /** The closing symbols of the open brackets, innermost last. */
   readonly open: string[] = []
   position = 0
 
@@ -19,7 +19,7 @@ export class TokenReader {
     this.issues = [...issues]
   }
 
-  /** Leaves out one token that is too many before an operand. */
+  /** Requires an operand, skipping one extraneous token if necessary. */
   needOperand(start: string): void {
     if (startsOperand(this.token)) return
     const next = this.ahead(1)
@@ -37,7 +37,7 @@ export class TokenReader {
     return this.ahead(0)
   }
 
-  /** The end stands for all that is behind it. */
+  /** Returns the EOF token when peeking past the end. */
   ahead(count: number): Token {
     const token = this.tokens[this.position + count] ?? this.tokens.at(-1)
     if (token === undefined) throw fault('there is nothing to read', 0)
@@ -55,13 +55,13 @@ export class TokenReader {
     return token
   }
 
-  /** Takes an opening bracket. */
+  /** Consumes an opening bracket. */
   enter(closing: string): Token {
     this.open.push(closing)
     return this.take()
   }
 
-  /** Takes a symbol; leaves out one token too many before it, and does without it where it is missing. */
+  /** Consumes `symbol`, recovering if it is missing or preceded by one extraneous token. */
   expect(symbol: string): Token {
     const isBracket = this.open.at(-1) === symbol
     if (!this.isNext(symbol)) {
@@ -79,7 +79,7 @@ export class TokenReader {
     return this.take()
   }
 
-  /** Whether the next token could stand behind a symbol that is missing. */
+  /** Whether the next token would be valid after the missing `symbol`. */
   mayFollow(symbol: string): boolean {
     const token = this.token
     if (symbol === ':') return this.open.at(-1) === '}' && startsOperand(token)

@@ -13,15 +13,15 @@ const simple: ReadonlyMap<string, number> = new Map([
   ['?', 0x3f],
 ])
 
-/** The characters of a quoted literal, each a code point, or a byte where `isByte`. */
+/** A decoded element of a quoted literal: a code point, or a byte if `isByte` is set. */
 interface Unit {
   readonly value: number
   readonly isByte: boolean
 }
 
 /**
- * Text of a string literal. Line ends become `\n`.
- * @returns null for an escape that names no character
+ * Decodes a string literal, normalizing line endings to `\n`.
+ * @returns null if an escape is not a valid code point
  */
 export function unquoteString(written: string): string | null {
   const { content, isRaw } = inside(written)
@@ -35,8 +35,8 @@ export function unquoteString(written: string): string | null {
 }
 
 /**
- * Bytes of a bytes literal: characters are UTF-8, `\x` and octal escapes single bytes.
- * @returns null for `\u` and `\U`, which bytes do not have
+ * Decodes a bytes literal. Characters become UTF-8; `\x` and octal escapes are single bytes.
+ * @returns null if the literal contains a `\u` or `\U` escape
  */
 export function unquoteBytes(written: string): Uint8Array | null {
   const { content, isRaw } = inside(written.slice(1))
@@ -59,7 +59,7 @@ function inside(written: string): { readonly content: string; readonly isRaw: bo
   return { content: quoted.slice(length, -length), isRaw }
 }
 
-/** The lexer has let through well-formed escapes only. */
+/** Assumes well-formed escapes, which the lexer guarantees. */
 function* units(content: string, bytes: boolean): Generator<Unit> {
   for (let at = 0; at < content.length; ) {
     const point = content.codePointAt(at) ?? 0

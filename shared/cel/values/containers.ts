@@ -2,12 +2,11 @@ import { showValue } from './show.ts'
 import { CelError, ListValue, MapValue, UintValue, unhashable, type Value } from './value.ts'
 
 /**
- * Longest list that two are joined into. The server joins lists without copying them, so that a few
- * additions make a list of more elements than there is memory; none of any use is near this.
+ * Maximum size of a concatenated list. Concatenation does not copy, so a few additions can produce a list too
+ * large for memory. Realistic lists are far smaller.
  */
 const longest = 2 ** 22
 
-/** Elements in an array of ours. */
 export class ArrayList extends ListValue {
   readonly #elements: readonly Value[]
 
@@ -33,21 +32,21 @@ export class ArrayList extends ListValue {
   }
 }
 
-/** Texts that a function of the server made, which it keeps as such and not as values of expressions. */
+/** A library function result that the API server stores as `[]string` rather than CEL values. */
 export class StringList extends ArrayList {
   constructor(texts: readonly string[]) {
     super(texts)
   }
 }
 
-/** Whether it is a list that an expression wrote down or gathered. */
+/** Whether the value is a list created by a literal or a comprehension. */
 export const isWrittenList = (value: Value): value is ListValue =>
   value instanceof ListValue &&
   !value.isNative &&
   !(value instanceof JoinedList) &&
   !(value instanceof StringList)
 
-/** `one + other` of plain lists. */
+/** Implements `+` for plain lists. */
 export function joined(one: ListValue, other: ListValue): ListValue | CelError {
   if (one.size === 0) return other
   if (other.size === 0) return one
@@ -56,7 +55,7 @@ export function joined(one: ListValue, other: ListValue): ListValue | CelError {
   return new JoinedList(one, other)
 }
 
-/** Two lists one behind the other, without a copy: adding to a long list is quick. */
+/** A lazy concatenation, which makes appending to a long list cheap. */
 export class JoinedList extends ListValue {
   readonly #first: ListValue
   readonly #second: ListValue
@@ -101,7 +100,7 @@ export function equalInOrder(
   return true
 }
 
-/** The list that a macro gathers: what is added to it is added in place, by nobody but the macro. */
+/** A comprehension's list accumulator. Only the macro can access it, so `plus` mutates in place. */
 export class GatheredList extends ListValue {
   readonly #elements: Value[] = []
 
@@ -130,10 +129,7 @@ export class GatheredList extends ListValue {
   }
 }
 
-/**
- * A key under which equal values meet: numbers of any type are one kind. Null for a value that no map
- * can have as its key.
- */
+/** Returns a hash key that is the same for equal numbers of any type, or null if unhashable. */
 export function mapKey(value: Value): string | null {
   if (typeof value === 'string') return `s${value}`
   if (typeof value === 'bigint') return `n${value}`
@@ -142,7 +138,7 @@ export function mapKey(value: Value): string | null {
   return typeof value === 'number' && Number.isInteger(value) ? `n${BigInt(value)}` : null
 }
 
-/** A key under which the same value of the same type is found: a map may have `1`, `1u` and `1.0`. */
+/** Returns a type-specific hash key, since a map can contain `1`, `1u` and `1.0` together. */
 function entryKey(value: Value): string | null {
   if (typeof value === 'string') return `s${value}`
   if (typeof value === 'bigint') return `i${value}`
@@ -151,7 +147,7 @@ function entryKey(value: Value): string | null {
   return typeof value === 'number' && !Number.isNaN(value) ? `d${value + 0}` : null
 }
 
-/** Keys of other number types under which a number is looked up where its own type has none. */
+/** Returns the int and uint keys to try when a number has no entry under its own type. */
 function otherKeys(value: Value): readonly string[] {
   const whole =
     typeof value === 'bigint'
@@ -178,14 +174,13 @@ function find(entries: Entries, key: Value): Value | undefined {
   return undefined
 }
 
-/** A key that cannot be compared is found where it is the very same. */
+/** Unhashable keys are compared by identity. */
 function findSame(entries: Entries, key: Value): Value | undefined {
   if (key instanceof Uint8Array && entries.size > 0) throw unhashable()
   for (const [known, value] of entries.values()) if (known === key) return value
   return undefined
 }
 
-/** Entries of our own. */
 export class EntriesMap extends MapValue {
   readonly #entries: Entries
 
@@ -194,7 +189,7 @@ export class EntriesMap extends MapValue {
     this.#entries = entries
   }
 
-  /** The last of equal keys wins. A key that no map can have is left out of look-ups. */
+  /** The last duplicate key wins. Unhashable keys can only be looked up by identity. */
   static of(entries: Iterable<readonly [key: Value, value: Value]>): EntriesMap {
     const building = EntriesMap.building()
     for (const [key, value] of entries) building.set(key, value)
@@ -221,10 +216,10 @@ export class EntriesMap extends MapValue {
 class MapBuilder {
   readonly #entries: Entries = new Map()
 
-  /** @throws ServerPanic for bytes, which the server cannot make an entry of */
+  /** @throws ServerPanic for a bytes key, which the API server cannot hash */
   set(key: Value, value: Value): void {
     if (key instanceof Uint8Array) throw unhashable()
-    // Keys that are no keys are each their own, as pointers are.
+    // Each unhashable key gets its own entry, like a Go pointer.
     this.#entries.set(entryKey(key) ?? `?${this.#entries.size}`, [key, value])
   }
 
@@ -239,7 +234,7 @@ class MapBuilder {
   }
 }
 
-/** The map that a macro gathers, in place. */
+/** A comprehension's map accumulator. */
 export class GatheredMap extends MapValue {
   readonly #entries: Entries = new Map()
 
@@ -265,7 +260,7 @@ export class GatheredMap extends MapValue {
   }
 }
 
-/** A map with one more entry; an error where the key is there already. */
+/** Returns the map with the entry added, or an error if the key already exists. */
 export function insertEntry(map: MapValue, key: Value, value: Value): MapValue | CelError {
   if (map.has(key)) return new CelError(`insert failed: key ${showValue(key)} already exists`)
   if (map instanceof GatheredMap) {

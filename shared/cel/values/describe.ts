@@ -11,17 +11,17 @@ import {
   type Value,
 } from './value.ts'
 
-/** Characters of a description; longer ones are cut short. */
+/** Longer descriptions are truncated. */
 const longest = 60
 
-/** A value in a few words, as a person reads it beside an expression; texts stand in quotes. */
+/** Returns a short preview of a value for display next to an expression. Strings are quoted. */
 export function describeValue(value: Value): string {
   const text = described(value, 0)
   const characters = [...text]
   return characters.length <= longest ? text : `${characters.slice(0, longest - 1).join('')}…`
 }
 
-/** Elements of a list, and entries of a map, that are written out. */
+/** Maximum number of list elements or map entries to show. */
 const shownParts = 5
 const deepest = 3
 

@@ -11,8 +11,8 @@ import {
 } from './value.ts'
 
 /**
- * Equality of any two values: numbers by their value whatever their type, values of different types
- * unequal, NaN unlike itself.
+ * CEL equality. Numbers compare by value across types, other mixed types are unequal, and NaN never equals
+ * itself.
  */
 export function equal(one: Value, other: Value): boolean {
   if (one === null || other === null) return one === other
@@ -47,15 +47,15 @@ function equalOptionals({ value: one }: OptionalValue, { value: other }: Optiona
   return one === undefined || other === undefined ? one === other : equal(one, other)
 }
 
-/** A number of any type; whole ones as bigints. Null for what is no number. */
+/** Unwraps a numeric value, with integers as bigints. Returns null for other types. */
 export function numberOf(value: Value): bigint | number | null {
   if (typeof value === 'bigint' || typeof value === 'number') return value
   return value instanceof UintValue ? value.value : null
 }
 
 /**
- * Negative, 0 or positive; NaN where one of them is NaN. A whole number and a double are compared as
- * doubles, so that large neighbours are equal, as on the server.
+ * Returns -1, 0, 1, or NaN if either operand is NaN. Like the API server, compares an integer and a double as
+ * doubles, which loses precision for large values.
  */
 export function compareNumbers(one: bigint | number, other: bigint | number): number {
   if (typeof one === 'bigint' && typeof other === 'bigint') return one < other ? -1 : one > other ? 1 : 0
@@ -74,7 +74,7 @@ export function compareBytes(one: Uint8Array, other: Uint8Array): number {
   return Math.sign(one.length - other.length)
 }
 
-/** Order of strings by code points, which is that of their UTF-8 bytes; UTF-16 units order otherwise. */
+/** Compares by code point, which matches UTF-8 byte order. UTF-16 code unit order differs. */
 export function compareStrings(one: string, other: string): number {
   const length = Math.min(one.length, other.length)
   for (let index = 0; index < length; index++) {

@@ -4,12 +4,12 @@ import { goTypeName } from './goTypes.ts'
 import { showValue } from './show.ts'
 import { DurationValue, ListValue, MapValue, TimestampValue, UintValue, type Value } from './value.ts'
 
-/** Values as the server’s own language prints what they hold; some messages do. */
+/** Formats values like Go's `fmt` package, to reproduce API server messages. */
 
-/** Addresses differ from one time to the next. */
+/** Real addresses vary between runs, so this uses a fixed one. */
 export const pointer = (type: string): string => `(${type})(0xc000000000)`
 
-/** As `%v`. */
+/** Formats like `%v`. */
 export function goPlain(value: Value): string {
   if (value === null) return 'NULL_VALUE'
   if (value instanceof StringList || isWrittenList(value)) return `[${Array.from(value, element).join(' ')}]`
@@ -17,13 +17,13 @@ export function goPlain(value: Value): string {
   return `map[${entries(value, element).join(' ')}]`
 }
 
-// A null of the language is a number that has no name.
+// cel-go's null is a numeric type, so it prints as 0 inside a collection.
 const element = (value: Value): string => (value === null ? '0' : showValue(value))
 
 const entries = (map: MapValue, text: (value: Value) => string): readonly string[] =>
   Array.from(map.keys(), key => `${text(key)}:${text(map.get(key) ?? null)}`).sort()
 
-/** As `%#v`. */
+/** Formats like `%#v`. */
 export function goLiteral(value: Value): string {
   if (value === null) return '0'
   if (value instanceof UintValue) return hex(value.value)
@@ -58,7 +58,7 @@ function dateLiteral({ nanoseconds, offsetMinutes }: TimestampValue): string {
   return `time.Date(${date.getUTCFullYear()}, time.${month}, ${date.getUTCDate()}, ${clock}, ${fraction}, ${zone})`
 }
 
-/** As `%q`, which knows texts and characters and says so of all else. */
+/** Formats like `%q`, including the `%!q(…)` output for unsupported types. */
 export function goQuoted(value: Value): string {
   if (value === null) return quotedCharacter(0n)
   if (typeof value === 'bigint') return quotedCharacter(value)

@@ -10,7 +10,7 @@ import {
   type Value,
 } from './value.ts'
 
-/** Name that the server’s own language has for the type of a value; some messages tell it. */
+/** Returns the value's cel-go type name, which appears in some error messages. */
 export function goTypeName(value: Value): string {
   if (value === null) return 'types.Null'
   if (typeof value === 'object') {
@@ -27,7 +27,7 @@ export function goTypeName(value: Value): string {
   return `types.${names[typeof value as keyof typeof names] ?? typeof value}`
 }
 
-/** The same for what a path of an object leads to, which is told before it is made a value. */
+/** Like `goTypeName`, but for a native value that has not been converted to CEL yet. */
 export function nativeTypeName(value: Value): string {
   if (value === null) return '<nil>'
   if (value instanceof ListValue && value.isNative) return '[]interface {}'

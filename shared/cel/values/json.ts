@@ -2,9 +2,9 @@ import { equalInOrder, joined } from './containers.ts'
 import { type CelError, ListValue, MapValue, type Value } from './value.ts'
 
 /**
- * JSON as the server hands it to policies, untyped: whole numbers are `int`, others `double`, the rest
- * is as it looks. Objects and arrays are wrapped, not copied; a bigint stands for a whole number that a
- * JavaScript number cannot hold. Undefined, which JSON does not have, is null.
+ * Converts untyped JSON as the API server does for policies: integers become `int` and other numbers
+ * `double`. Objects and arrays are wrapped, not copied. Large integers can be passed as bigints, and
+ * undefined becomes null.
  */
 export function fromJson(json: unknown): Value {
   switch (typeof json) {
@@ -68,7 +68,7 @@ class JsonMap extends MapValue {
   }
 
   get(key: Value): Value | undefined {
-    // Own keys alone: an object may have fields called `constructor`.
+    // Ignore inherited properties such as `constructor`.
     if (typeof key !== 'string' || !Object.hasOwn(this.#json, key)) return undefined
     return fromJson(this.#json[key])
   }

@@ -5,7 +5,7 @@ import { CelError } from './value.ts'
 
 const compiled = new LRUCache<string, RE2JS | CelError>({ max: 500, memoMethod: compile })
 
-/** A pattern in RE2’s syntax, which takes linear time whatever the text. */
+/** Compiles and caches an RE2 pattern. Matching runs in linear time. */
 export function compilePattern(pattern: string): RE2JS | CelError {
   return compiled.memo(pattern)
 }

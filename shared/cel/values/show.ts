@@ -14,7 +14,7 @@ import {
   type Value,
 } from './value.ts'
 
-/** A value as it stands in the server’s messages. */
+/** Formats a value as it appears in API server messages. */
 export function showValue(value: Value): string {
   if (value === null) return 'null'
   if (typeof value === 'string') return value
@@ -36,6 +36,6 @@ export function showValue(value: Value): string {
   return value instanceof OpaqueValue ? value.toString() : ''
 }
 
-/** Parts that do not go with their schema are shown as what is wrong with them. */
+/** An element that violates its schema is shown as its error message. */
 const showResult = (result: Result): string =>
   result instanceof CelError ? `<${result.message}>` : showValue(result)

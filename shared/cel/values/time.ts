@@ -1,10 +1,10 @@
 import { CelError, DurationValue, TimestampValue } from './value.ts'
 
 const second = 1_000_000_000n
-/** From the first moment of year 1 to the last of year 9999, in seconds since the epoch. */
+/** The start of year 1 and the end of year 9999, in seconds since the epoch. */
 const [earliest, latest] = [-62_135_596_800n, 253_402_300_799n]
 
-/** A moment, or an error for one that lies outside of the years 1 to 9999. */
+/** Returns an error if the time is outside the years 1 to 9999. */
 export function timestampOf(nanoseconds: bigint, offsetMinutes = 0): TimestampValue | CelError {
   const seconds = secondsOf(nanoseconds)
   return seconds < earliest || seconds > latest
@@ -12,7 +12,7 @@ export function timestampOf(nanoseconds: bigint, offsetMinutes = 0): TimestampVa
     : new TimestampValue(nanoseconds, offsetMinutes)
 }
 
-/** A length of time, or an error for one that does not fit 64 bits of nanoseconds. */
+/** Returns an error if the duration overflows int64 nanoseconds. */
 export function checkDuration(nanoseconds: bigint): DurationValue | CelError {
   return BigInt.asIntN(64, nanoseconds) === nanoseconds
     ? new DurationValue(nanoseconds)
@@ -27,14 +27,13 @@ export const addTime = (
 export const subtractTimes = (one: TimestampValue, other: TimestampValue): DurationValue | CelError =>
   checkDuration(one.nanoseconds - other.nanoseconds)
 
-/** Whole seconds, towards the past. */
 function secondsOf(nanoseconds: bigint): bigint {
   return (nanoseconds - fractionOf(nanoseconds)) / second
 }
 
 const fractionOf = (nanoseconds: bigint): bigint => ((nanoseconds % second) + second) % second
 
-/** `2026-01-02T03:04:05.678Z`: as many digits of the second as are needed, in the zone it was written in. */
+/** Formats as RFC 3339 with the original offset and no trailing zeros: `2026-01-02T03:04:05.678Z`. */
 export function printTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
   const { date, clock } = wallTime(nanoseconds, offsetMinutes)
   const zone = offsetMinutes === 0 ? 'Z' : printOffset(offsetMinutes, ':')
@@ -48,7 +47,7 @@ function wallTime(
   const local = new Date((Number(secondsOf(nanoseconds)) + offsetMinutes * 60) * 1000)
   const text = local.toISOString()
   const year = local.getUTCFullYear()
-  // Beyond the years 0 to 9999 the ISO form has a sign; a zone may lead there.
+  // An offset can push the year past 9999, where `toISOString` adds a sign.
   const date = text.startsWith('+') ? `${year}${text.slice(7, 13)}` : text.slice(0, 10)
   const time = text.slice(-13, -5)
   return { date, clock: `${time}${printFraction(fractionOf(nanoseconds))}` }
@@ -60,14 +59,14 @@ function printOffset(minutes: number, separator: ':' | ''): string {
   return `${minutes < 0 ? '-' : '+'}${two(Math.floor(length / 60))}${separator}${two(length % 60)}`
 }
 
-/** `2026-01-02 03:04:05 +0000 UTC`: how a moment stands in the server’s messages. */
+/** Formats as in API server messages: `2026-01-02 03:04:05 +0000 UTC`. */
 export function showTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
   const { date, clock } = wallTime(nanoseconds, offsetMinutes)
   const zone = printOffset(offsetMinutes, '')
   return `${date} ${clock} ${zone} ${offsetMinutes === 0 ? 'UTC' : zone}`
 }
 
-/** `1h30m0s`: how a length of time stands in the server’s messages. */
+/** Formats as in API server messages: `1h30m0s`. */
 export function showDuration({ nanoseconds }: DurationValue): string {
   if (nanoseconds === 0n) return '0s'
   const sign = nanoseconds < 0n ? '-' : ''
@@ -86,14 +85,14 @@ export function showDuration({ nanoseconds }: DurationValue): string {
   return `${sign}${h > 0n ? `${h}h${m}m` : m > 0n ? `${m}m` : ''}${tail}`
 }
 
-/** `90s`, `1.5s`: seconds, as the language writes durations; in the precision of a double, as there. */
+/** Formats in seconds, like CEL's `string(duration)`: `90s`, `1.5s`. */
 export function printDuration({ nanoseconds }: DurationValue): string {
-  // Whole seconds and the rest are added as doubles: long times lose their last digits.
+  // As in cel-go, the sum is a double, so long durations lose precision.
   const seconds = Number(nanoseconds / second) + Number(nanoseconds % second) / 1e9
   return `${plainDecimal(seconds)}s`
 }
 
-/** A number without an exponent, in as few digits as tell it from its neighbours. */
+/** Returns the shortest round-trip representation without an exponent. */
 function plainDecimal(value: number): string {
   const text = String(value)
   const [digits = '', power] = text.split('e')
@@ -110,7 +109,7 @@ function printFraction(nanoseconds: bigint): string {
 
 const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:[.,](\d+))?(Z|[+-]\d{2}:\d{2})$/
 
-/** A moment in RFC 3339; null for a text that is none, an error for one out of range. */
+/** Parses an RFC 3339 timestamp. Returns null if malformed, or an error if out of range. */
 export function parseTimestamp(text: string): TimestampValue | CelError | null {
   const found = rfc3339.exec(text)
   if (found === null) return null
@@ -130,7 +129,7 @@ export function parseTimestamp(text: string): TimestampValue | CelError | null {
 function offsetMinutes(zone: string): number | null {
   if (zone === 'Z') return 0
   const [hours = 0, minutes = 0] = zone.slice(1).split(':').map(Number)
-  // Some write a whole day or hour; the server lets them.
+  // The API server accepts offsets of 24 hours and 60 minutes.
   if (hours > 24 || minutes > 60) return null
   return (zone.startsWith('-') ? -1 : 1) * (hours * 60 + minutes)
 }
@@ -149,7 +148,7 @@ const units: ReadonlyMap<string, bigint> = new Map([
 const durationText = /^[+-]?(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+$/
 const durationPart = /(\d*)(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/g
 
-/** A length of time as Go writes it, `1h30m` or `-1.5s`; null for a text that is none. */
+/** Parses a Go duration such as `1h30m` or `-1.5s`. Returns null if invalid. */
 export function parseDuration(text: string): DurationValue | null {
   if (text === '0' || text === '+0' || text === '-0') return new DurationValue(0n)
   if (!durationText.test(text)) return null
@@ -164,7 +163,7 @@ export function parseDuration(text: string): DurationValue | null {
   return BigInt.asIntN(64, signed) === signed ? new DurationValue(signed) : null
 }
 
-/** A moment as a calendar and a clock on a wall show it. Months and days count from 1, weekdays from Sunday 0. */
+/** A wall-clock time. Months and days are 1-based; `dayOfWeek` is 0 for Sunday. */
 export interface CalendarTime {
   readonly year: number
   readonly month: number
@@ -177,7 +176,7 @@ export interface CalendarTime {
   readonly milliseconds: number
 }
 
-/** A moment in a time zone: a name such as `America/New_York`, or an offset such as `-02:00`. */
+/** `zone` is a name such as `America/New_York` or an offset such as `-02:00`. */
 export function inZone(time: TimestampValue, zone: string): CalendarTime | CelError {
   const minutes = zone.includes(':') ? givenOffset(zone) : namedOffset(time, zone)
   if (minutes instanceof CelError) return minutes
@@ -205,9 +204,9 @@ function givenOffset(zone: string): number | CelError {
   return zone.startsWith('-') ? h * 60 - m : h * 60 + m
 }
 
-/** Minutes that a named zone is ahead of UTC at a moment. */
+/** Returns the zone's UTC offset in minutes at the given time. */
 function namedOffset(time: TimestampValue, zone: string): number | CelError {
-  // Servers run in UTC.
+  // Assume the API server runs in UTC.
   if (zone === '' || zone === 'UTC' || zone === 'Local') return 0
   const moment = Number(secondsOf(time.nanoseconds)) * 1000
   try {
@@ -225,7 +224,7 @@ function namedOffset(time: TimestampValue, zone: string): number | CelError {
     const text = (type: string): string => parts.find(part => part.type === type)?.value ?? '0'
     const read = (type: string): number => Number(text(type))
     const local = new Date(0)
-    // The year before the first is called the first before Christ.
+    // Intl formats year 0 as 1 BC.
     const year = text('era').startsWith('B') ? 1 - read('year') : read('year')
     local.setUTCFullYear(year, read('month') - 1, read('day'))
     local.setUTCHours(read('hour'), read('minute'), read('second'))

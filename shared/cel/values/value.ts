@@ -1,6 +1,6 @@
 /**
- * Values of expressions. `int` is a bigint and `double` a number, so that `1` and `1.0` stay apart;
- * what JavaScript has no type for has a class.
+ * A CEL value. `int` is a bigint and `double` a number, to distinguish `1` from `1.0`. Types with no
+ * JavaScript equivalent are classes.
  */
 import { type Type, typeNameOfType, types } from '../check/types.ts'
 
@@ -20,13 +20,13 @@ export type Value =
   | OptionalValue
   | OpaqueValue
 
-/** What evaluating ends with: errors are values until something absorbs them. */
+/** An evaluation result. Errors propagate as values so that logical operators can absorb them. */
 export type Result = Value | CelError
 
-/** Why an expression has no value. */
+/** An evaluation error. */
 export class CelError {
   readonly message: string
-  /** Id of the node that failed, once it is known. */
+  /** ID of the AST node that failed; null until assigned. */
   readonly node: number | null
 
   constructor(message: string, node: number | null = null) {
@@ -35,10 +35,7 @@ export class CelError {
   }
 }
 
-/**
- * Ends an evaluation because the server’s own program falls over what it is asked. Nothing absorbs it, and
- * the server knows no cost of it.
- */
+/** Models a Go panic in the API server. Aborts evaluation, and no cost is reported. */
 export class ServerPanic extends Error {
   readonly fault: string
 
@@ -63,10 +60,10 @@ export class UintValue {
   }
 }
 
-/** A moment in nanoseconds since the epoch. */
+/** A timestamp in nanoseconds since the epoch. */
 export class TimestampValue {
   readonly nanoseconds: bigint
-  /** Minutes ahead of UTC of the zone that it was written in, which is how it is printed. */
+  /** The original UTC offset, preserved for formatting. */
   readonly offsetMinutes: number
 
   constructor(nanoseconds: bigint, offsetMinutes = 0) {
@@ -75,7 +72,6 @@ export class TimestampValue {
   }
 }
 
-/** A length of time in nanoseconds; negative for one that lies before. */
 export class DurationValue {
   readonly nanoseconds: bigint
 
@@ -94,7 +90,7 @@ export class TypeValue {
 
 export class OptionalValue {
   static readonly none = new OptionalValue(undefined)
-  /** Undefined where there is none. */
+  /** Undefined for `optional.none()`. */
   readonly value: Value | undefined
 
   private constructor(value: Value | undefined) {
@@ -106,14 +102,14 @@ export class OptionalValue {
   }
 }
 
-/** What an optional holds, however many there are around it; one that holds nothing is itself. */
+/** Unwraps nested optionals. An empty optional is returned as is. */
 export function withoutOptional(value: Value): Value {
   let bare = value
   while (bare instanceof OptionalValue && bare.value !== undefined) bare = bare.value
   return bare
 }
 
-/** Ends an evaluation that goes over elements of which one does not go with its schema. */
+/** Thrown to abort evaluation when iteration reaches an element that violates its schema. */
 export class InvalidElement extends Error {
   readonly error: CelError
 
@@ -124,24 +120,23 @@ export class InvalidElement extends Error {
   }
 }
 
-/** A list, wherever its elements come from. */
 export abstract class ListValue implements Iterable<Value> {
   abstract readonly size: number
-  /** The element at an index within the size. */
+  /** `index` must be in bounds. */
   abstract at(index: number): Value
 
   *[Symbol.iterator](): Generator<Value> {
     for (let index = 0; index < this.size; index++) yield this.at(index)
   }
 
-  /** As `at`, but an element that is faulty is an error for who asks. */
+  /** Like `at`, but returns an error for an invalid element. */
   find(index: number): Result {
     return this.at(index)
   }
 
-  /** Equality of lists; lists under a schema have other rules. */
+  /** Abstract because schema-typed lists have their own equality rules. */
   abstract equals(other: ListValue, equal: (one: Value, other: Value) => boolean): boolean
-  /** True for a list that comes from JSON as it is. */
+  /** True if the list wraps raw JSON. */
   get isNative(): boolean {
     return false
   }
@@ -150,18 +145,17 @@ export abstract class ListValue implements Iterable<Value> {
   abstract plus(other: ListValue): ListValue | CelError
 }
 
-/** A map, wherever its entries come from. */
 export abstract class MapValue {
-  /** True for a map that comes from JSON as it is. */
+  /** True if the map wraps raw JSON. */
   get isNative(): boolean {
     return false
   }
 
   abstract readonly size: number
-  /** Undefined for a key that is not there. */
+  /** Returns undefined if the key is missing. */
   abstract get(key: Value): Value | undefined
 
-  /** As `get`, but a value that is faulty is an error for who asks. */
+  /** Like `get`, but returns an error for an invalid value. */
   find(key: Value): Result | undefined {
     return this.get(key)
   }
@@ -173,41 +167,41 @@ export abstract class MapValue {
   }
 }
 
-/** A value of a library’s own type: a URL, a quantity, an authorizer. */
+/** A value of a library-defined type, such as a URL, quantity or authorizer. */
 export abstract class OpaqueValue {
   abstract readonly type: Type
   abstract equals(other: OpaqueValue): boolean
 
-  /** For costs, as that of a list or text. */
+  /** The size used in cost calculations. */
   get size(): number {
     return 1
   }
 
-  /** What `==` costs with this on its left; null where that goes by sizes. */
+  /** The cost of `==` with this value on the left; null if it depends on operand sizes. */
   get equalityCost(): number | null {
     return 1
   }
 
-  /** Whether asking for equality makes sense; the server has no answer for what is of another type. */
+  /** The API server does not define equality between an opaque value and another type. */
   isComparableWith(other: Value): boolean {
     return other instanceof OpaqueValue && typeNameOf(other) === typeNameOf(this)
   }
 
-  /** Whether a field was set: one that was not may have a value all the same. */
+  /** Whether the field was set explicitly. An unset field can still have a default value. */
   isSet(name: string): boolean {
     return this.field(name) !== undefined
   }
 
-  /** Field of a struct-like value; undefined for one that is not there. */
+  /** Returns a field of a struct-like value, or undefined if there is no such field. */
   field(_name: string): Result | undefined {
     return undefined
   }
 }
 
-/** Name of a value’s type at run time, as messages write it. */
+/** Returns the runtime type name used in error messages. */
 export const typeNameOf = (value: Value): string => typeNameOfType(runtimeType(value))
 
-/** The type of a value at run time; what lies inside containers is not looked at. */
+/** Returns the value's runtime type. Container elements are typed as `dyn`. */
 export function runtimeType(value: Value): Type {
   if (value === null) return types.null
   switch (typeof value) {
@@ -233,7 +227,7 @@ export function runtimeType(value: Value): Type {
   return value.type
 }
 
-/** Whether a value may be handed to a parameter of a type (cel-go looks at first elements only). */
+/** Whether the value fits a parameter type. Like cel-go, checks only a container's first element. */
 export function matchesType(type: Type, value: Value): boolean {
   switch (type.kind) {
     case 'dyn':

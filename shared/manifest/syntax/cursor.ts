@@ -14,7 +14,7 @@ export function isBlank(code: number): boolean {
   return code === space || code === tab
 }
 
-/** A position in a text that ends where the current document ends. */
+/** A scanner position. `text` is cut off at the end of the current document. */
 export class Cursor {
   readonly text: string
   offset: number
@@ -95,7 +95,7 @@ export class Cursor {
     return this.text.slice(start, this.offset)
   }
 
-  /** Moves past a line break and returns what it means inside a scalar. */
+  /** Consumes a line break and returns its normalized form. */
   readBreak(): string {
     const code = this.codeAt(this.offset)
     const length = code === 0x0d && this.codeAt(this.offset + 1) === 0x0a ? 2 : 1

@@ -74,7 +74,7 @@ export function reportSyntaxError(
   problems.add('error', syntaxMessages[cause?.code ?? code], { from, to }, fix)
 }
 
-/** The parser often notices a mistake one line late, so the previous line is checked too. */
+/** The parser often detects an error one line late, so the previous line is checked too. */
 function likelyCause(
   offset: number,
   documentStart: number,

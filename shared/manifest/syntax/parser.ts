@@ -65,7 +65,7 @@ export class Parser {
     return !this.#cursor.isFirstOnLine && this.#cursor.isAtIndicator(':')
   }
 
-  /** Moves to the next token and tells whether it continues the block collection at `column`. */
+  /** Moves to the next token and returns whether it continues the block collection at `column`. */
   #continuesAt(column: number): boolean {
     const cursor = this.#cursor
     cursor.skip()

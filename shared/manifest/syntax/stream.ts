@@ -60,7 +60,7 @@ export function findOversized<File extends { readonly text: string }>(
   return undefined
 }
 
-/** Stops at a syntax error, which the real read reports. */
+/** Stops at a syntax error, which the full parse reports later. */
 function countNodes(text: string, budget: Budget): void {
   const ignored = new ProblemList(new LineIndex(text))
   for (const { cursor } of sections(text))
@@ -71,7 +71,7 @@ function countNodes(text: string, budget: Budget): void {
     }
 }
 
-/** A cursor for each stretch between separators. The preamble precedes the first separator. */
+/** Yields a cursor for each section between separators. The preamble precedes the first one. */
 function* sections(text: string): Generator<{ readonly cursor: Cursor; readonly isPreamble: boolean }> {
   let start = 0
   let isPreamble = true

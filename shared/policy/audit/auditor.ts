@@ -29,13 +29,13 @@ import { webhookResult } from './webhookResult.ts'
 
 export interface AuditorOptions {
   readonly compiled: CompiledPolicies
-  /** Who is taken to send the objects again. */
+  /** The user for the simulated requests. */
   readonly user: Subject
-  /** Configurations by name of which it is told whether their webhooks would be called. */
+  /** Names of the webhook configurations to check for matches. */
   readonly webhooks: ReadonlySet<string>
   /** Evaluate both CREATE and UPDATE for every policy and webhook. */
   readonly isExhaustive?: boolean
-  /** True once nobody waits for the answer any more: expressions end early then. */
+  /** Return true to abort expression evaluation early. */
   readonly isCancelled?: () => boolean
 }
 
@@ -57,8 +57,8 @@ type Operation = 'CREATE' | 'UPDATE'
 const mostFields = 6
 
 /**
- * Evaluates policies against objects that exist, each as if it were created anew, or sent again unchanged to
- * policies that only take updates.
+ * Evaluates policies against existing objects by simulating a CREATE, or a no-op UPDATE for policies that
+ * match only updates.
  */
 export class Auditor {
   readonly #worlds: readonly (readonly [Operation, World])[]
@@ -103,7 +103,8 @@ export class Auditor {
 
   #mutate(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
     if (itemsOf(world.objects(allOf('MutatingAdmissionPolicy'))).length === 0) return
-    // What is stored by an older server lacks the newest defaults, which no policy is to be blamed for.
+    // Apply current defaults first, so that they are not attributed to a policy. Objects stored by an older
+    // server may be missing them.
     const decoded = request.object === null ? null : redecoded(request.object, request, world)
     const sent = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
     const run = new Run(sent, world, this.#options)
@@ -140,14 +141,14 @@ export class Auditor {
   }
 }
 
-/** All objects of an admission kind. */
+/** Returns a query for all objects of an admission kind. */
 export function allOf(kind: string) {
   return { group: admissionGroup, version: '', kind, namespace: '', name: '' } as const
 }
 
 const policies = new WeakMap<KubeObject, Policy>()
 
-/** A policy as it was read; each object is read once. */
+/** Parses a policy, with caching. */
 export function policyOf(object: KubeObject): Policy {
   const known = policies.get(object)
   if (known !== undefined) return known
@@ -191,7 +192,7 @@ export function named({ apiVersion, kind, metadata }: KubeObject): AuditFinding[
   return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
 }
 
-/** What matching came to that is no evaluation. */
+/** Returns findings for configuration errors and unknown matches. */
 function unevaluated(
   item: Exclude<Item, { type: 'invocation' }>,
   flavour: PolicyFlavour,
@@ -313,7 +314,7 @@ function listed(fields: readonly string[]): string {
   return more > 0 ? `${shown} and ${more} more fields` : shown
 }
 
-/** The message of a refusal without whom it names, so that those of many objects are one. */
+/** Removes the prefix that names the object, so that identical denials can be grouped. */
 function afterColon(message: string): string {
   return message.replace(/^.*? denied request: /s, '')
 }

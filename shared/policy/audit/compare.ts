@@ -1,6 +1,6 @@
 import type { AuditFinding } from './types.ts'
 
-/** Findings of one object without a draft and with it, as one list that says what the draft changes. */
+/** Compares an object's findings before and after a draft, and tags each as new, unchanged or removed. */
 export function compareFindings(
   without: readonly AuditFinding[],
   withDraft: readonly AuditFinding[],
@@ -22,7 +22,6 @@ function counted(findings: readonly AuditFinding[]): ReadonlySet<string> {
   return new Set(findings.map(keyOf))
 }
 
-/** What makes two findings of one object the same. */
 function keyOf({ kind, policy, binding, rule, param, webhook, effect, message }: AuditFinding): string {
   return JSON.stringify([kind, policy, binding, rule, param, webhook, effect, message])
 }

@@ -25,7 +25,7 @@ import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
 export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCancelled'> {
   readonly user: Subject
-  /** Tested with the names of policies and constraints. */
+  /** Filters policies and constraints by name. */
   readonly isChosen: (name: string) => boolean
   /** A draft or review predicts admission. A plain audit reproduces the engine's background scan. */
   readonly isComparison: boolean
@@ -57,7 +57,7 @@ export function affectedNames(object: KubeObject): readonly string[] {
   ].map(name => name.replace(/^.*\//, ''))
 }
 
-/** Also serves the kinds of these engine objects, such as the constraint kind of a new template. */
+/** Adds the kinds of these engine objects to discovery, such as a new template's constraint kind. */
 export function withEngineKinds(world: World, objects: readonly KubeObject[]): World {
   const { resources } = world.served
   const added = objects
@@ -103,7 +103,7 @@ export class EngineAuditor {
   readonly #sources = new Map<string, EngineRuleId>()
   readonly #doubts = new Set<string>()
 
-  /** A rule is left to its generated native policy if the world has that policy and its binding. */
+  /** Skips a rule if the cluster has its generated native policy and binding. */
   constructor(world: World, options: EngineAuditOptions) {
     this.#world = world
     this.#options = options
@@ -134,7 +134,7 @@ export class EngineAuditor {
     return this.#state.policies.filter(({ checks }) => checks.some(check => this.#checks.has(check))).length
   }
 
-  /** The names of all policies and constraints, chosen or not. */
+  /** The names of all policies and constraints, including unselected ones. */
   get names(): readonly string[] {
     return this.#state.policies
       .flatMap(policy => [policy, ...(policy.bindings ?? [])])

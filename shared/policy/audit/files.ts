@@ -11,7 +11,7 @@ import type {
   NotEvaluated,
 } from './types.ts'
 
-/** Version of the JSON that audits are handed out as; see docs/audit.md. */
+/** The version of the JSON export format. See docs/audit.md. */
 export const auditJsonVersion = 1
 
 const columns = [
@@ -33,8 +33,8 @@ const columns = [
 const sourceColumns = ['engine', 'rule', 'source', 'time']
 
 /**
- * Findings as comma-separated values (RFC 4180), one to a line below a header. What makes them less than all
- * stands behind them, in lines of the effect `incomplete`: a file goes further than what was said beside it.
+ * Formats findings as CSV (RFC 4180). Gaps are appended as rows with the effect `incomplete`, so that they
+ * stay with the file when it is shared.
  */
 export function auditCsv(report: AuditReport, hasSources = false): string {
   const header = [...columns, ...(hasSources ? sourceColumns : [])]
@@ -58,7 +58,7 @@ export function auditCsv(report: AuditReport, hasSources = false): string {
   return [csvLine(header), ...lines, ...gaps].join('')
 }
 
-/** All that an audit found, as far as it is kept. */
+/** An audit's results. `findings` may be truncated; see `totals.omitted`. */
 export interface AuditReport extends AuditRemarks {
   readonly findings: readonly AuditFinding[]
   readonly totals: AuditTotals
@@ -110,12 +110,11 @@ const levels: Readonly<Record<AuditEffect, Level>> = {
   reported: 'error',
 }
 
-/** How grave an effect is, by the levels of SARIF. */
 export function levelOf(effect: AuditEffect): Level {
   return levels[effect]
 }
 
-/** Findings as a log of the Static Analysis Results Interchange Format, 2.1.0. */
+/** Formats findings as SARIF 2.1.0. */
 export function auditSarif(report: AuditReport, toolVersion: string): string {
   const { assumptions, engines, countsEngines = false } = report
   const rules = new Map<string, number>()

@@ -1,4 +1,4 @@
-/** What files lack of findings that are counted, in a sentence; empty where they lack none. */
+/** Returns a note if exports omit some findings; otherwise an empty array. */
 export function omittedWords(totals: {
   readonly findings: number
   readonly omitted: number

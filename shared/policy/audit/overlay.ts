@@ -12,7 +12,6 @@ export const admissionGroup = 'admissionregistration.k8s.io'
 
 const identity = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
 
-/** Whether a draft's object is one of those that are wanted. */
 function isWanted(object: KubeObject, { group, kind, namespace, name }: WantedObjects): boolean {
   return (
     object.kind === kind &&
@@ -22,7 +21,7 @@ function isWanted(object: KubeObject, { group, kind, namespace, name }: WantedOb
   )
 }
 
-/** A world that answers otherwise than another; what it answers is made once for each answer of that one. */
+/** Wraps a cluster state and transforms its query results. Memoized per underlying result. */
 function changedWorld(world: World, change: (wanted: WantedObjects, known: Known) => Known): World {
   const made = new Map<string, { readonly from: Known; readonly to: Known }>()
   return {
@@ -74,7 +73,7 @@ export function applyChanges(
   return { staleSince: null, ...known, state: 'known', items: [...kept, ...added] }
 }
 
-/** The world with fewer policies: those that the claim takes. */
+/** Returns the cluster with only the admission policies that pass the predicate. */
 export function withPolicies(world: World, claim: (policy: KubeObject) => boolean): World {
   return changedWorld(world, ({ group, kind }, known) =>
     known.state === 'known' && group === admissionGroup && /^(?:Valid|Mut)atingAdmissionPolicy$/.test(kind)

@@ -1,4 +1,4 @@
-/** Folds the results of a workload and the objects that it owns into one row. */
+/** Returns an object's top-level owner. */
 import { parseApiVersion } from '#shared/kube/index.ts'
 import { sourceRule } from './labels.ts'
 import type { AuditedObject, AuditFinding } from './types.ts'
@@ -6,7 +6,7 @@ import type { AuditedObject, AuditFinding } from './types.ts'
 export type OwnerOf = (object: AuditedObject) => AuditedObject
 
 export interface OwnerRow extends AuditFinding {
-  /** The folded results, owners first. Absent if the row is a single result for `object` itself. */
+  /** The grouped results, owners first. Absent if the row is a single result for `object` itself. */
   readonly members?: readonly AuditFinding[]
 }
 

@@ -21,7 +21,7 @@ export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean 
   )
 }
 
-/** A selector or an unreadable binding counts as a use. The evaluation finds out whether it is one. */
+/** Conservatively returns true for selectors and unreadable bindings. Evaluation gives the exact result. */
 export function usesParameter(policy: KubeObject, change: ObjectChange, bindings: Known[]): boolean {
   if (!hasParamKind(policy, change)) return false
   if (bindings.some(known => gapOf(known) !== null)) return true

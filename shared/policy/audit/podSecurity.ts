@@ -23,7 +23,7 @@ export interface LevelChange {
   readonly isRelaxed: boolean
 }
 
-/** Null unless the change sets another Pod Security level on an existing Namespace. */
+/** Returns null unless the change modifies an existing Namespace's Pod Security levels. */
 export function levelChangeOf(change: ObjectChange): LevelChange | null {
   if (change.before?.kind !== 'Namespace' || change.after?.apiVersion !== 'v1') return null
   const before = readPolicy(objectOf(change.before.metadata.labels))
@@ -49,7 +49,7 @@ export function podSecurityResources({ served }: World): readonly ResourceInfo[]
   )
 }
 
-/** The differences that new Pod Security levels make for a Pod or a workload's Pod template. */
+/** Returns the effects of new Pod Security levels on a Pod or a workload's Pod template. */
 export function podSecurityImpact(
   object: KubeObject,
   changes: readonly LevelChange[],

@@ -2,7 +2,7 @@
 import { at, type KubeObject, listAt, textAt, timeAt } from '#shared/kube/index.ts'
 import type { AuditEffect, AuditedObject, AuditFinding, EngineRuleId } from './types.ts'
 
-/** What is kept of one report or constraint. */
+/** The findings extracted from one report or constraint. */
 export interface Reported {
   readonly findings: readonly AuditFinding[]
   /** Set if Gatekeeper found more violations than the constraint's status lists. */
@@ -131,8 +131,8 @@ function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, ob
 }
 
 /**
- * The reported findings that the audit does not have, each once. A reported finding is the same as an audit's if
- * rule and object are equal, because controllers shorten and reword messages.
+ * Returns the reported findings that the audit did not find, deduplicated. Findings are compared by rule and
+ * object, because controllers shorten and reword messages.
  */
 export function onlyReported(
   audited: readonly AuditFinding[],

@@ -1,15 +1,15 @@
-/** What a log of the Static Analysis Results Interchange Format is made of. */
+/** The input for a SARIF (Static Analysis Results Interchange Format) log. */
 export interface SarifRun {
   readonly toolVersion: string
   readonly rules: readonly { readonly id: string; readonly name: string }[]
   readonly results: readonly object[]
-  /** What makes the results less than whole: with any, the run counts as not successful. */
+  /** Reasons that the results are incomplete. Any entry marks the run as unsuccessful. */
   readonly gaps: readonly string[]
-  /** What is to be known of the results. */
+  /** Informational notes about the results. */
   readonly notes: readonly string[]
 }
 
-/** A log of one run, in version 2.1.0. */
+/** Formats one run as a SARIF 2.1.0 log. */
 export function sarifLog({ toolVersion, rules, results, gaps, notes }: SarifRun): string {
   const told = (level: 'warning' | 'note', texts: readonly string[]) =>
     texts.map(text => ({ level, message: { text: sarifText(text) } }))
@@ -33,8 +33,8 @@ export function sarifLog({ toolVersion, rules, results, gaps, notes }: SarifRun)
 }
 
 /**
- * A text as a message. Readers make links of `[text](address)` in messages (SARIF 2.1.0, 3.11.6), and
- * messages come from a cluster: a backslash before the bracket keeps them text.
+ * Escapes `[text](url)`, which SARIF viewers render as a link (SARIF 2.1.0, section 3.11.6). Messages contain
+ * untrusted cluster data.
  */
 export function sarifText(text: string): string {
   return text.replaceAll('](', '\\](')

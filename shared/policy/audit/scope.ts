@@ -4,10 +4,10 @@ import type { World } from '#shared/apiserver/request/types.ts'
 import { itemsOf, type ResourceInfo, resourceOfKind } from '#shared/kube/index.ts'
 import { allOf, policyOf } from './auditor.ts'
 
-/** Objects that nobody writes by hand, and that come and go by the thousand. */
+/** High-churn, machine-written resources that audits skip. */
 const passing = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io/leases'])
 
-/** Resources whose objects the policies of a world can be asked about, each in one version. */
+/** Returns the resources that the policies and selected webhooks match, one version each. */
 export function resourcesOf(world: World, webhooks: ReadonlySet<string>): readonly ResourceInfo[] {
   return matchedResources(world, rulesOf(world, webhooks), isNamed)
 }
@@ -57,7 +57,7 @@ function rulesOf(world: World, webhooks: ReadonlySet<string>): readonly Rule[] {
   return [...policies, ...called]
 }
 
-/** By group and resource; another version of a rule is matched as its equivalent. */
+/** Ignores the version, because equivalent versions also match. */
 function isNamed({ apiGroups, resources, operations }: Rule, info: ResourceInfo): boolean {
   return (
     operations.some(operation => operation === '*' || operation === 'CREATE' || operation === 'UPDATE') &&
@@ -66,7 +66,7 @@ function isNamed({ apiGroups, resources, operations }: Rule, info: ResourceInfo)
   )
 }
 
-/** Versions that a rule names come first, and of those the one the server prefers. */
+/** Ranks versions listed in a rule first, then the server's preferred version. */
 function rankOf(info: ResourceInfo, rules: readonly Rule[]): number {
   const isVersion = rules.some(
     ({ apiVersions }) => apiVersions.includes('*') || apiVersions.includes(info.version),

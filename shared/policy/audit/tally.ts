@@ -1,9 +1,9 @@
 import type { AuditFinding, AuditGroup, AuditTotals } from './types.ts'
 
 export interface TallyLimits {
-  /** Most that is kept of one audit to be handed out as a file. */
+  /** The maximum number of findings retained for export. */
   readonly findings: number
-  /** Most groups that are told apart; messages may be different for every object. */
+  /** The maximum number of groups. Messages can differ for every object. */
   readonly groups: number
 }
 
@@ -18,7 +18,7 @@ interface Tally {
   readonly examples: AuditFinding['object'][]
 }
 
-/** Counts findings as they come, and groups those that are alike. What is beyond its limits is counted too. */
+/** Counts and groups findings incrementally. Totals include findings beyond the limits. */
 export class AuditTally {
   readonly #limits: TallyLimits
   readonly #groups = new Map<string, Tally>()
@@ -35,7 +35,10 @@ export class AuditTally {
     this.#limits = limits
   }
 
-  /** @param objects that were gone through @param evaluations pairs of object and policy */
+  /**
+   * @param objects The number of objects checked.
+   * @param evaluations The number of object-policy pairs evaluated.
+   */
   add(findings: readonly AuditFinding[], objects: number, evaluations: number): void {
     this.#objects += objects
     this.#evaluations += evaluations
@@ -63,12 +66,12 @@ export class AuditTally {
     }
   }
 
-  /** Those that are kept, in the order of the objects. */
+  /** The retained findings, in insertion order. */
   get findings(): readonly AuditFinding[] {
     return this.#findings
   }
 
-  /** The largest groups; what a draft changes comes first. */
+  /** Returns the largest groups, with those changed by a draft first. */
   groups(most: number): { readonly groups: readonly AuditGroup[]; readonly others: number } {
     const sorted = [...this.#groups.values()].sort(
       (one, other) => rankOf(one.first) - rankOf(other.first) || other.count - one.count,

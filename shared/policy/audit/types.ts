@@ -1,23 +1,20 @@
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 
-/** What a policy does with an object that exists, were it sent again. */
+/** What a policy would do if an existing object were resubmitted. */
 export type AuditEffect =
-  /** The request would be refused. */
   | 'denied'
   | 'warned'
   | 'audited'
-  /** It failed, and its failure ends nothing. */
+  /** Evaluation failed, but the failure does not block the request. */
   | 'error'
-  /** It would change the object. */
   | 'mutated'
-  /** A webhook would be called, and its answer is not known. */
+  /** A webhook would be called. Its response is unknown. */
   | 'called'
-  /** It cannot be told; the message says why. */
+  /** The result could not be determined. The message gives the reason. */
   | 'unknown'
   /** A PolicyReport lists a failure. Reports do not state the policy's action. */
   | 'reported'
 
-/** The object that a finding is about. */
 export interface AuditedObject {
   readonly apiVersion: string
   readonly kind: string
@@ -63,10 +60,10 @@ export interface AuditFinding extends Partial<Pick<EngineRuleId, 'engine' | 'rul
   readonly webhook?: string
   readonly effect: AuditEffect
   readonly message: string
-  /** Field of the policy that decided. */
+  /** The policy field that produced the result. */
   readonly field?: string
   readonly object: AuditedObject
-  /** In a trial: `new` comes by the draft, `gone` ends by it. Absent where there is no draft. */
+  /** `new` if the draft introduces the finding, `gone` if it resolves it. Absent without a draft. */
   readonly change?: AuditChange
   /** The engine rule that this native policy was generated from. */
   readonly generatedFrom?: EngineRuleId
@@ -102,7 +99,7 @@ export interface PlannedChanges {
 
 export type AuditChange = 'new' | 'gone' | 'same'
 
-/** Findings that are alike: one policy, binding, effect and message. */
+/** Findings with the same policy, binding, effect and message. */
 export interface AuditGroup extends Pick<AuditFinding, 'rule' | 'source'> {
   readonly kind: string
   readonly policy: string
@@ -112,14 +109,14 @@ export interface AuditGroup extends Pick<AuditFinding, 'rule' | 'source'> {
   readonly message: string
   readonly change?: AuditChange
   readonly count: number
-  /** Most first; the rest is in `otherNamespaces`. */
+  /** Sorted by descending count. `otherNamespaces` counts those not listed. */
   readonly namespaces: readonly { readonly namespace: string; readonly count: number }[]
   readonly otherNamespaces: number
-  /** The first of its objects. */
+  /** The first few objects in the group. */
   readonly examples: readonly AuditedObject[]
 }
 
-/** What makes the answer of an audit less than whole, and what it takes for granted; in sentences. */
+/** Human-readable gaps and assumptions of an audit. */
 export interface AuditRemarks {
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
@@ -134,13 +131,13 @@ export interface AuditTotals {
   /** Pairs of object and policy that were evaluated. */
   readonly evaluations: number
   readonly findings: number
-  /** Of the findings, how many are counted and no more: a file lacks them. */
+  /** The number of findings that were counted but are missing from exports. */
   readonly omitted: number
-  /** Of the findings, how many are in no group, because too many are unlike. */
+  /** The number of findings left ungrouped because the group limit was reached. */
   readonly ungrouped: number
   readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>
-  /** Of a trial. */
+  /** Empty without a draft. */
   readonly byChange: Readonly<Partial<Record<AuditChange, number>>>
-  /** Of a trial: what comes by the draft. */
+  /** Counts the findings that the draft introduces. */
   readonly newByEffect: Readonly<Partial<Record<AuditEffect, number>>>
 }

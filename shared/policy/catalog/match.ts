@@ -34,7 +34,7 @@ export function matchLimits(
   return limits
 }
 
-/** No fact if the text is empty. */
+/** Returns an empty list if the text is empty. */
 export function fact(term: string, text: string | undefined): Fact[] {
   return text ? [{ term, text }] : []
 }

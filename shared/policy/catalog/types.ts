@@ -8,7 +8,7 @@ import type { ObjectRef, SourceNote } from '#shared/kube/index.ts'
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
 
 /**
- * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is left out.
+ * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is excluded.
  * `inactive`: the policy has no effect in any namespace.
  */
 export type CoverageState =
@@ -49,16 +49,16 @@ export interface CatalogParameter {
 
 /** Applies a policy somewhere. An engine without binding objects uses one with a null `ref`. */
 export interface CatalogBinding {
-  /** The `binding` parameter of the address. */
+  /** The `binding` URL parameter. */
   readonly id: string
   readonly name: string
   /** The caption in the graph, such as `Binding` or `Constraint`. */
   readonly role: string
   readonly ref: ObjectRef | null
   readonly actions: readonly PolicyAction[]
-  /** All must hold. Null if the binding matches only cluster-scoped resources. */
+  /** All conditions must match. Null if the binding matches only cluster-scoped resources. */
   readonly namespaces: readonly NamespaceCondition[] | null
-  /** Sentences on what else limits the binding inside a namespace, such as an object selector. */
+  /** Descriptions of further restrictions within a namespace, such as an object selector. */
   readonly limits: readonly string[]
   /** Replaces the result of `actions` in the listed matching namespaces, or in all of them. */
   readonly override?: Outcome & { readonly namespaces?: readonly string[] }
@@ -78,7 +78,7 @@ export interface CatalogCode {
 
 /** A validation, mutation, variable or match condition. */
 export interface CatalogRule {
-  /** The `rule` parameter of the address, such as `validations[1]`. */
+  /** The `rule` URL parameter, such as `validations[1]`. */
   readonly path: string
   readonly title: string
   readonly code: CatalogCode | null
@@ -93,7 +93,7 @@ export interface PolicyStatus {
 }
 
 export interface CatalogPolicy {
-  /** The `policy` parameter of the address. Unique across engines. */
+  /** The `policy` URL parameter. Unique across engines. */
   readonly id: string
   /** The display name, such as `Kubernetes` or `Kyverno`. */
   readonly engine: string

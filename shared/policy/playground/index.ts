@@ -1,7 +1,4 @@
-/**
- * The scratchpad: expressions that are being written, evaluated against a request, with the value of each of
- * their parts, what they cost, and where they are wrong.
- */
+/** Evaluates playground expressions against a request, with subexpression values, costs and errors. */
 
 import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
 import { type Telling, tellingOf } from '#shared/admission/evaluation/secrecy.ts'
@@ -37,7 +34,7 @@ export {
   expressionGroups,
 } from './typeCheck.ts'
 
-/** A part of an expression and its value, in UTF-16 units. */
+/** A subexpression and its value. Offsets are in UTF-16 code units. */
 export interface EvaluatedPart {
   readonly start: number
   readonly end: number
@@ -45,21 +42,21 @@ export interface EvaluatedPart {
 }
 
 export interface EvaluatedExpression {
-  /** Where it stands, e.g. `spec.validations[0].expression`; `expression` for one alone. */
+  /** A path such as `spec.validations[0].expression`, or `expression` for a standalone one. */
   readonly field: string
   readonly source: string
-  /** Type by the checker, e.g. `bool`; empty where it does not compile. */
+  /** The checked type, such as `bool`. Empty if compilation failed. */
   readonly type: string
   readonly result:
     | { readonly type: 'value'; readonly text: string }
     | { readonly type: 'error'; readonly message: string }
     | { readonly type: 'unknown'; readonly why: string }
   readonly cost: number
-  /** The source with the values that decided. */
+  /** The source, annotated with the values that determined the result. */
   readonly explanation: string
-  /** Every part with its value, outer ones before what is in them. */
+  /** Subexpressions in pre-order. */
   readonly parts: readonly EvaluatedPart[]
-  /** What does not compile. Line and column from 1, in the expression; offset -1 where it has no place. */
+  /** Compile errors. Line and column are 1-based, and offset is -1 if there is no position. */
   readonly issues: readonly {
     readonly message: string
     readonly line: number
@@ -74,11 +71,11 @@ export interface Evaluations {
 }
 
 export interface EvaluateOptions {
-  /** Asked now and then while an expression runs; true ends it with an error. */
+  /** Polled during evaluation. Returning true aborts it with an error. */
   readonly isCancelled?: () => boolean
 }
 
-/** One expression of any type, which may use what a validation may. */
+/** Evaluates an expression of any type in the environment of a validation. */
 export function evaluateExpression(
   source: string,
   request: TraceRequest,
@@ -91,10 +88,7 @@ export function evaluateExpression(
   return { expressions: [evaluated('expression', compiled, group)], assumptions: [] }
 }
 
-/**
- * All expressions of a policy. Parameters are those of its bindings, the first where there are several;
- * without any, `params` is null.
- */
+/** Evaluates all of a policy's expressions. `params` is the first matching parameter, or null. */
 export function evaluatePolicy(
   object: KubeObject,
   request: TraceRequest,
@@ -161,7 +155,7 @@ function at<Field extends string>(
   return items.map((item, index) => ({ field: `spec.${list}[${index}].${field}`, source: item[field] }))
 }
 
-/** Expressions of one budget, and what of them may be told. */
+/** Expressions that share a cost budget. */
 interface Group {
   readonly evaluations: EvaluationGroup
   readonly telling: (compiled: Compiled) => Telling
@@ -199,7 +193,6 @@ function inputOf(request: TraceRequest, world: World, params: AdmissionInput['pa
   }
 }
 
-/** Parameters of the policy's own bindings in the cluster. */
 function paramsOf(
   policy: Policy,
   request: TraceRequest,
@@ -282,7 +275,6 @@ function resultOf(outcome: Outcome, telling: Telling): EvaluatedExpression['resu
   }
 }
 
-/** Most parts that are handed out; an expression that has more is nothing that anybody reads. */
 const mostParts = 500
 
 function partsOf(

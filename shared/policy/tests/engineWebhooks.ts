@@ -1,4 +1,4 @@
-/** In a PolicyTest, Kyverno's and Gatekeeper's policies run behind stand-in webhooks, at their usual place in the chain. */
+/** A PolicyTest runs Kyverno and Gatekeeper policies behind stub webhooks to keep the chain order. */
 
 import { engineOfWebhook } from '#shared/admission/engines/engine.ts'
 import type { EngineState } from '#shared/admission/engines/model.ts'

@@ -200,7 +200,7 @@ const qualifiedName = (object: KubeObject): string =>
 function operationOf({ values }: Setup, policy: EnginePolicy, resource: KubeObject): Operation {
   const named = (list: readonly unknown[], name: string): unknown =>
     list.find(each => textAt(each, 'name') === name)
-  // Only the legacy kinds read values for single resources.
+  // Only legacy policy kinds support per-resource values.
   const resources = policy.isDeprecated
     ? listAt(named(listAt(values, 'policies'), policy.ref.name), 'resources')
     : []

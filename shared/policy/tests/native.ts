@@ -165,9 +165,9 @@ function readCase(test: Node, setup: Setup): TestCase {
   }
 }
 
-/** A policy's part in a request. */
+/** A policy, webhook or plugin that appears in the trace. */
 interface Participant {
-  /** The policy's name and its binding's. */
+  /** The policy, binding and plugin names that an expectation can refer to. */
   readonly names: readonly (string | undefined)[]
   readonly isPolicy: boolean
   readonly isMatched: boolean

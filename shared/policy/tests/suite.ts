@@ -39,7 +39,7 @@ export interface Validation {
 
 export interface CaseResult {
   readonly outcome: 'passed' | 'failed' | 'undetermined'
-  /** Why the case did not pass, or a remark on a pass. */
+  /** Why the case did not pass, or an optional note if it did. */
   readonly message: string
   /** The validations that the request failed. */
   readonly failed?: readonly Validation[]
@@ -104,7 +104,7 @@ export class Node {
     return this
   }
 
-  /** For formats of other projects, which gain fields: rejects only keys that resemble one of `keys`. */
+  /** Rejects only near misses of `keys`, because third-party formats gain fields over time. */
   rejectTypos(...keys: readonly string[]): Node {
     for (const key of Object.keys(isMapping(this.value) ? this.value : {})) {
       const near = keys.includes(key) ? null : nearestName(key, keys)
@@ -113,7 +113,7 @@ export class Node {
     return this
   }
 
-  /** A list without entries would check nothing and pass. */
+  /** Rejects an empty list, which would pass without checking anything. */
   requiredItems(): readonly Node[] {
     const items = this.items()
     if (items.length === 0) throw this.error('must have at least one entry')

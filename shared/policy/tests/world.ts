@@ -56,7 +56,7 @@ function inferResource(
   }
 }
 
-/** @param requested objects that are only sent, whose kinds must be served too */
+/** @param requested Request objects. They are not stored, but their kinds are served. */
 export function testWorld(
   { builtIns, now }: SuiteSource,
   stored: readonly KubeObject[],
@@ -140,7 +140,7 @@ export interface RequestParts {
   readonly user?: TraceRequest['user']
 }
 
-/** An update without an old object changes nothing. */
+/** `oldObject` defaults to `object`. */
 export function testRequest(world: TestWorld, object: KubeObject, parts: RequestParts): TraceRequest {
   const { operation = 'CREATE', oldObject = object, user = { username: '', groups: [] } } = parts
   const { group, version, resource, kind } = world.resourceOf(object)

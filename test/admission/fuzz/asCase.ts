@@ -5,10 +5,7 @@ import type { Observed } from '../expectation.ts'
 import type { Recorded } from '../recording.ts'
 import { cellOf } from './cell.ts'
 
-/**
- * A request of a cell as a file of test/cases/admission: the cell’s objects, the request, and what the
- * server did with it.
- */
+/** Formats a fuzzed request and its observed outcome as a YAML regression case. */
 export function asCase({ id, request, seen, objects }: Recorded, requestsPerCell: number): string {
   const [, cellName = '', requestId = ''] = id.split('/')
   const { objects: written, policies } = cellOf(Number(cellName.slice(2)), requestsPerCell)

@@ -6,9 +6,9 @@ import { admissionObjectOf } from './faulty.ts'
 import { customGroup, type FuzzKind, kinds, labelsOf, objectOf } from './kinds.ts'
 import { type Corner, mutatingOf, validatingOf, webhooksOf } from './policies.ts'
 
-/** What is random in one corner of a cluster: objects, policies and webhooks that act there alone, and requests. */
+/** An isolated fuzz scenario: random objects, policies and webhooks, and the requests to send. */
 export interface Cell {
-  /** The same seed makes the same cell. */
+  /** Generation is deterministic for a given seed. */
   readonly seed: number
   readonly name: string
   readonly objects: readonly KubeObject[]
@@ -22,7 +22,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 export type CellRequest = Omit<CaseRequest, 'expect'>
 
-/** Who has few rights in each cell. */
+/** A user with limited permissions in each cell. */
 const developer = { user: 'fuzz-developer', groups: ['fuzz:developers'] }
 
 export function cellOf(seed: number, requestCount: number): Cell {
@@ -36,7 +36,7 @@ export function cellOf(seed: number, requestCount: number): Cell {
   return { seed, name, objects, ...written, requests }
 }
 
-/** Kinds of which nearly nothing may be changed once they are stored, which is no matter of admission. */
+/** Mostly immutable kinds, whose updates fail for reasons unrelated to admission. */
 const unchangeable: readonly string[] = ['Pod', 'Job', 'PersistentVolumeClaim']
 
 function objectsOf(dice: Dice, cell: string): readonly KubeObject[] {
@@ -72,7 +72,7 @@ function objectsOf(dice: Dice, cell: string): readonly KubeObject[] {
   return [namespace, ...stored, ...params, limit, ...rightsOf(cell), ...gates]
 }
 
-/** What the built-in plugins go by: written when all else is there, which they might have kept out. */
+/** Configures the built-in admission plugins. Written last, since they could reject other objects. */
 function gatesOf(dice: Dice, cell: string, labels: Readonly<Record<string, string>>): readonly KubeObject[] {
   const namespaced = (name: string) => ({ name, namespace: cell })
   const found: KubeObject[] = []
@@ -122,7 +122,7 @@ function gatesOf(dice: Dice, cell: string, labels: Readonly<Record<string, strin
   return found
 }
 
-/** What is stored has passed the rules of its kind. */
+/** Generates an object that passes validation, so it can be stored. */
 function validObject(...[kind, metadata, dice, cell]: Parameters<typeof objectOf>): KubeObject {
   const object = objectOf(kind, metadata, dice, cell)
   if (kind.kind === 'Widget') return { ...object, spec: { size: 5, colour: dice.pick(['red', 'blue']) } }
@@ -207,7 +207,7 @@ function requestOf(dice: Dice, corner: Corner, id: string, isMutated: boolean): 
     }
     case 'apply': {
       const fresh = newName(kind, cell, dice)
-      // What no schema names an apply refuses before admission is asked.
+      // Apply rejects unknown fields before admission runs.
       const object = validObject(kind, { name: fresh, namespace: cell }, dice, cell)
       return { ...frame, operation: 'apply', name: fresh, object }
     }
@@ -252,7 +252,6 @@ function createdPart(
   return { operation: 'create', subresource: part, name, object }
 }
 
-/** In a namespace that is not there. */
 function elsewhere(kind: FuzzKind, dice: Dice, cell: string) {
   const namespace = `${cell}-absent`
   const object = objectOf(kind, { name: 'new-a', namespace }, dice, cell)
@@ -266,7 +265,7 @@ const statusOf = (dice: Dice): unknown => ({
   },
 })
 
-/** A merge patch of labels, and now and then of what the kind holds. */
+/** Generates a merge patch that changes labels and sometimes content. */
 function changeOf(kind: FuzzKind, dice: Dice, cell: string): unknown {
   const labels = dice.chance(0.2)
     ? { tier: null, 'fuzz-cell': dice.pick([cell, null]) }

@@ -4,15 +4,15 @@ import { fieldsOf } from '../json.ts'
 import { isPassedOver, observedOf, tracesOf, warningsOf } from '../librarySide.ts'
 import type { Base, Recorded } from '../recording.ts'
 
-/** What may become of a request, where the server chooses an order that nobody can know. */
+/** The valid outcomes of a request, given that evaluation order is nondeterministic. */
 interface Possible {
-  /** As the library has it first. */
+  /** The simulator's primary prediction. */
   readonly first: Observed
-  /** Other answers that are as good. */
+  /** Equally valid alternatives. */
   readonly others: readonly Observed[]
 }
 
-/** Where the library does not say what the server did; empty where it does. */
+/** Lists differences between the simulated and actual outcome. Empty if any valid outcome matches. */
 export function disagreement(base: Base, recorded: Recorded): readonly string[] {
   const ways = [recorded, ...otherOrders(recorded)].map(each => possible(base, each))
   const found = ways.map(({ first, others }) =>
@@ -40,7 +40,7 @@ const nothingDone: Observed = {
   ...{ code: 0, reason: '', message: '', warnings: [], audit: {}, causes: [], object: null, calls: [] },
 }
 
-/** Policies have no order, and validating webhooks are called at once: any of their denials may be the answer. */
+/** Policies are unordered and validating webhooks run in parallel, so any denial can win. */
 function otherDenials(trace: Trace): readonly Observed[] {
   if (trace.status === null) return []
   const [decisive] = trace.steps.filter(isDenial)
@@ -52,7 +52,7 @@ function otherDenials(trace: Trace): readonly Observed[] {
 
 const isDenial = ({ outcome, status }: TraceStep): boolean => outcome === 'denied' && status !== undefined
 
-/** The same with two mutating policies in the other order: their names are swapped, there and back. */
+/** Returns a variant with two mutating policies reordered, by swapping their names. */
 function otherOrders(recorded: Recorded): readonly Recorded[] {
   const names = recorded.objects
     .filter(({ kind }) => kind === 'MutatingAdmissionPolicy')
@@ -84,13 +84,13 @@ function unlike({ request, seen }: Recorded, own: Observed): readonly string[] {
   return texts
 }
 
-/** What is wrong with fields comes in the order of a map, which is another each time. */
+/** Field errors are listed in Go map order, which is random. */
 const unordered = (message: string): string =>
   message.includes('is invalid: [') ? message.replace(/\[(.*)\]$/s, (_, list) => sorted(list)) : message
 
 const sorted = (list: string): string => `[${list.split(', ').sort().join(', ')}]`
 
-/** What the library hides of a Secret, as one of the server’s texts has it. */
+/** Returns the server message that matches a simulated message with masked Secret values. */
 function shown(own: string, theirs: readonly string[]): string {
   const parts = own.split('(hidden: may contain a Secret value)')
   if (parts.length === 1) return own
@@ -101,33 +101,32 @@ function shown(own: string, theirs: readonly string[]): string {
   return theirs.find(text => form.test(text)) ?? own
 }
 
-/** Mutating webhooks in their order, then the validating ones, which are called at once. */
+/** Keeps mutating webhooks in order and sorts validating ones, which run in parallel. */
 function called(calls: readonly ObservedCall[]): readonly string[] {
   const hooks = calls.map(({ hook }) => hook)
   const isMutating = (hook: string): boolean => hook.startsWith('m-')
   return [...hooks.filter(isMutating), ...hooks.filter(hook => !isMutating(hook)).sort()]
 }
 
-/** Names that the server makes up are the same to us. */
 const generic = (text: string): string => text.replaceAll(/generated-[a-z0-9]{5}\b/g, 'generated-*')
 
 const setByServer = ['uid', 'creationTimestamp', 'resourceVersion', 'managedFields', 'generation', 'name']
 
-/** Fields that the storage of a kind fills in, behind admission: addresses, and labels with a random uid. */
+/** Fields that the registry sets after admission: IP addresses and UID-based labels. */
 const allocated: Readonly<Record<string, readonly string[]>> = {
   Service: ['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'],
   Job: ['selector', 'template'],
 }
 
-/** A Job takes over the labels of its pods, where it has none; among them is its uid. */
+/** A Job without labels inherits its Pod template's, including its generated UID. */
 function withoutOwner({ labels, ...metadata }: Readonly<Record<string, unknown>>): object {
   const own = Object.entries(fieldsOf(labels)).filter(([key]) => !/controller-uid$|job-name$/.test(key))
   return own.length === 0 ? metadata : { ...metadata, labels: Object.fromEntries(own) }
 }
 
 /**
- * Where less is said than the server says: of a request that both refuse, whatever is said is in what the
- * server says. Empty where that is so; of kinds whose own rules are not all known no more can be asked for.
+ * A weaker check for kinds whose validation is only partly implemented: the status must match, and every
+ * simulated error must appear in the server's message.
  */
 export function partialDisagreement(base: Base, recorded: Recorded): readonly string[] {
   const { seen } = recorded
@@ -137,14 +136,14 @@ export function partialDisagreement(base: Base, recorded: Recorded): readonly st
   return problemsOf(first.message).filter(problem => !seen.message.includes(problem))
 }
 
-/** Each begins with the path of a field. */
+/** Splits a message at each field path. */
 const problemsOf = (message: string): readonly string[] =>
   message
     .replace(/^.* is invalid: \[?/s, '')
     .replace(/\]$/, '')
     .split(/, (?=[a-z]+(?:\[\d+\]|\.[A-Za-z]+)[^ ]*: )/)
 
-/** The parts of an object that admission and defaults decide. The status of a stored one is in the hands of controllers. */
+/** Keeps the fields set by admission and defaulting. Controllers own an existing object's status. */
 function admitted(object: unknown, isNew: boolean): unknown {
   const { metadata, status, ...spec } = fieldsOf(object)
   const rest: Readonly<Record<string, unknown>> = isNew ? { ...spec, status } : spec
@@ -158,7 +157,7 @@ function admitted(object: unknown, isNew: boolean): unknown {
   })
 }
 
-/** The volume of a service account’s token has a random name, as have objects that name themselves. */
+/** Masks the random suffixes of token volumes and `generateName`. */
 const withoutRandom = (object: unknown): unknown =>
   JSON.parse(JSON.stringify(object).replaceAll(/(kube-api-access|generated)-[a-z0-9]{5}/g, '$1-*'))
 
@@ -171,7 +170,7 @@ function objectDifferences(theirs: unknown, ours: unknown, path: string): readon
     return [...new Set([...Object.keys(one), ...Object.keys(other)])].flatMap(key =>
       objectDifferences(one[key], other[key], `${path}.${key}`),
     )
-  // Of a list that is always written the storage, which is behind admission, does not know that it was empty.
+  // After admission, storage turns an empty list without `omitempty` into null.
   if (theirs === null && Array.isArray(ours) && ours.length === 0) return []
   return JSON.stringify(theirs) === JSON.stringify(ours)
     ? []

@@ -1,6 +1,6 @@
 import { randomOf } from '../../live/celRandom.ts'
 
-/** Choices that are the same for the same seed. */
+/** A seeded random generator. */
 export class Dice {
   readonly #random: () => number
 
@@ -8,7 +8,7 @@ export class Dice {
     this.#random = randomOf(seed)
   }
 
-  /** A whole number from 0 to below `limit`. */
+  /** Returns an integer in [0, limit). */
   below(limit: number): number {
     return Math.floor(this.#random() * limit)
   }
@@ -23,7 +23,7 @@ export class Dice {
     return picked
   }
 
-  /** Between one and `most` different ones of a list, in its order. */
+  /** Returns between 1 and `max` distinct items, in their original order. */
   some<T>(from: readonly T[], most = from.length): readonly T[] {
     const wanted = 1 + this.below(Math.min(most, from.length))
     const left = [...from]
@@ -32,12 +32,11 @@ export class Dice {
     return from.filter(each => picked.has(each))
   }
 
-  /** The fields where a coin falls, else none. */
+  /** Returns `fields()` with the given probability, otherwise `{}`. */
   perhaps<T extends object>(probability: number, fields: () => T): T | Record<never, never> {
     return this.chance(probability) ? fields() : {}
   }
 
-  /** As many as told, each made anew. */
   times<T>(count: number, make: (at: number) => T): readonly T[] {
     return Array.from({ length: count }, (_, at) => make(at))
   }

@@ -1,10 +1,10 @@
 import type { Dice } from './dice.ts'
 
-/** What an expression may use where it stands. */
+/** The CEL variables available to an expression. */
 export interface Uses {
   readonly params: boolean
   readonly authorizer: boolean
-  /** Names of variables that were declared before. */
+  /** Names of previously declared policy variables. */
   readonly variables: readonly string[]
 }
 
@@ -13,7 +13,7 @@ type Template = (dice: Dice) => string
 const few = (dice: Dice): number => dice.pick([1, 2, 3, 5, 8, 60])
 const name = (dice: Dice): string => dice.pick(['a', 'b', 'stored', 'new-a'])
 
-/** Each is a bool, on any object: what an object does not have is an error, which is what is wanted now and then. */
+/** Boolean expressions for any kind. Missing fields cause errors, which is intended. */
 const onObjects: readonly Template[] = [
   () => 'true',
   () => 'false',
@@ -113,7 +113,7 @@ const onAuthorizers: readonly Template[] = [
     "authorizer.group('').resource('configmaps').namespace(request.?namespace.orValue('x')).name('stored').check('update').reason() == ''",
 ]
 
-/** A bool: alone, negated, or of two. */
+/** Generates a boolean expression, possibly negated or compound. */
 export function condition(dice: Dice, uses: Uses, depth = 2): string {
   if (depth > 0 && dice.chance(0.25)) {
     const sides = [condition(dice, uses, depth - 1), condition(dice, uses, depth - 1)]
@@ -127,7 +127,7 @@ export function condition(dice: Dice, uses: Uses, depth = 2): string {
   return dice.pick(dice.chance(0.3) ? onRequests : onObjects)(dice)
 }
 
-/** A text, as a message or an annotation. */
+/** Generates a string expression for a message or audit annotation. */
 export function text(dice: Dice, uses: Uses): string {
   return dice.pick<Template>([
     () => "'told: ' + object.metadata.name",

@@ -5,7 +5,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 const apiVersion = 'admissionregistration.k8s.io/v1'
 
-/** Admission objects that are written and never kept: most have one fault, some two or none. */
+/** Generates an admission object for a dry run, with zero to two corruptions applied. */
 export function admissionObjectOf(
   dice: Dice,
   name: string,
@@ -18,7 +18,7 @@ export function admissionObjectOf(
 
 type Fault = (fields: Fields, dice: Dice) => Fields
 
-/** The same with something changed at a path. */
+/** Returns a copy with `value` set at `path`. Undefined deletes the field. */
 function changed(fields: Fields, path: readonly (string | number)[], value: unknown): Fields {
   const [first, ...rest] = path
   if (first === undefined) return fields
@@ -30,7 +30,7 @@ function changed(fields: Fields, path: readonly (string | number)[], value: unkn
   return copy as Fields
 }
 
-/** A fault that puts one of some values at a path. */
+/** Creates a corruption that sets `path` to one of `values`. */
 const at =
   (path: readonly (string | number)[], ...values: readonly unknown[]): Fault =>
   (fields, dice) =>

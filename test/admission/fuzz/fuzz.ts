@@ -14,22 +14,22 @@ import { type Cell, type CellRequest, cellOf } from './cell.ts'
 import { customVersions, definitions } from './kinds.ts'
 
 export interface FuzzOptions {
-  /** Of the first cell; the others follow. */
+  /** The first cell's seed. Later cells increment it. */
   readonly seed: number
   readonly cells: number
   readonly requestsPerCell: number
 }
 
 /**
- * Makes random corners of a cluster, and random requests in them that store nothing; tells what the server
- * did, with all that decided it.
+ * Generates random cells, sends their dry-run requests, and records the API server's responses along with the
+ * state needed to simulate them.
  */
 export class Fuzz {
   readonly #cluster: Cluster
   readonly #server: ApiServer
   readonly #writer: Writer
   readonly #base: Base
-  /** Calls of webhooks that were seen, by cell. */
+  /** The number of webhook calls already seen, by cell. */
   readonly #counted = new Map<string, number>()
 
   private constructor(cluster: Cluster, server: ApiServer, writer: Writer, base: Base) {
@@ -79,7 +79,7 @@ export class Fuzz {
     return { base: this.#base, requests: requests.flat() }
   }
 
-  /** What the server refuses is not there for the library either. */
+  /** Returns errors for rejected policies, which are then absent from the recording too. */
   async #install({ policies, seed, name, answers }: Cell): Promise<readonly string[]> {
     for (const [hook, answer] of Object.entries(answers))
       await this.#cluster.webhook.answer(`/${name}/${hook}`, answer)
@@ -96,7 +96,7 @@ export class Fuzz {
 
   async #requests(cell: Cell): Promise<readonly Recorded[]> {
     const objects = await this.#readBack(cell)
-    // Controllers may have been at work, and webhooks called, before.
+    // Skip any webhook calls made before this point.
     this.#counted.set(cell.name, (await this.#calls(cell.name)).length)
     const recorded: Recorded[] = []
     for (const request of cell.requests) {
@@ -123,7 +123,7 @@ export class Fuzz {
 
   async #calls(cell: string): Promise<readonly ObservedCall[]> {
     const requests = await this.#server.webhookCalls(this.#cluster.webhook.url, `/${cell}/`)
-    // What controllers do meanwhile is no dry run.
+    // Only the fuzzer sends dry runs, so this excludes concurrent controller requests.
     const asked = requests.filter(({ review }) => review.request.dryRun === true)
     return asked.map(({ path, review }) => ({
       hook: path.split('/').at(-1) ?? '',

@@ -1,16 +1,15 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Dice } from './dice.ts'
 
-/** A kind that requests are made on. */
+/** A kind that the fuzzer sends requests for. */
 export interface FuzzKind {
   readonly group: string
   readonly version: string
   readonly resource: string
   readonly kind: string
   readonly isNamespaced: boolean
-  /** What a request may ask for beside the object itself. */
   readonly parts: readonly string[]
-  /** Fields beside kind and metadata. */
+  /** Generates the fields other than `apiVersion`, `kind` and `metadata`. */
   readonly content: (dice: Dice) => Readonly<Record<string, unknown>>
 }
 
@@ -206,7 +205,7 @@ function scaleTarget(dice: Dice): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Labels of objects, namespaces and parameters: few keys and values, so that selectors meet them. */
+/** Uses few distinct keys and values, so that selectors often match. */
 export function labelsOf(dice: Dice, cell: string): Readonly<Record<string, string>> {
   return {
     ...dice.perhaps(0.85, () => ({ 'fuzz-cell': cell })),
@@ -215,7 +214,6 @@ export function labelsOf(dice: Dice, cell: string): Readonly<Record<string, stri
   }
 }
 
-/** An object of a kind, with what is random about it. */
 export function objectOf(
   { group, version, kind, isNamespaced, content }: FuzzKind,
   metadata: { readonly name?: string; readonly generateName?: string; readonly namespace: string },
@@ -257,7 +255,7 @@ const widgetSchema = (extra: object) => ({
   },
 })
 
-/** The custom kinds that cells use: a namespaced one in two versions, and parameters of the whole cluster. */
+/** A namespaced CRD with two versions, and a cluster-scoped CRD for parameters. */
 export const definitions: readonly KubeObject[] = [
   {
     apiVersion: 'apiextensions.k8s.io/v1',

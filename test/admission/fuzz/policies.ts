@@ -8,7 +8,7 @@ import { type Aim, freeSelectorOf, namedRulesOf, narrowed, rulesOf } from './rul
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** Where policies act, and on which kinds most of all. */
+/** A cell's name and the kinds that its policies mainly target. */
 export interface Corner {
   readonly name: string
   readonly kinds: readonly FuzzKind[]
@@ -16,10 +16,10 @@ export interface Corner {
 
 const apiVersion = 'admissionregistration.k8s.io/v1'
 
-/** Those that rules of webhooks and validating policies name; mutating policies never see a deletion. */
+/** For webhooks and validating policies. Mutating policies never see DELETE. */
 const allOperations: readonly string[] = ['CREATE', 'UPDATE', 'DELETE']
 
-/** Where nobody listens: a call shows as an error of its own. */
+/** Nothing listens on this port, so a call produces a recognizable error. */
 const unreachable = { url: 'https://127.0.0.1:1/' }
 
 const alone: Uses = { params: false, authorizer: true, variables: [] }
@@ -27,10 +27,10 @@ const alone: Uses = { params: false, authorizer: true, variables: [] }
 const conditionsOf = (dice: Dice, uses: Uses, most: number): readonly Fields[] =>
   dice.times(1 + dice.below(most), at => ({ name: `c${at}`, expression: condition(dice, uses, 1) }))
 
-/** A configuration of one to three webhooks, with what those answer that are there. */
+/** A configuration of one to three webhooks, with responses for the reachable ones. */
 export interface Hooked {
   readonly object: KubeObject
-  /** By the last segment of the webhook’s path. */
+  /** Keyed by the last segment of the webhook's path. */
   readonly answers: Readonly<Record<string, WebhookAnswer>>
 }
 
@@ -103,7 +103,6 @@ function answerOf(dice: Dice, isMutating: boolean): WebhookAnswer {
   ])
 }
 
-/** A kind of parameters with references that mostly lead somewhere. */
 interface ParamChoice {
   readonly kind: Fields
   readonly isNamespaced: boolean
@@ -130,7 +129,7 @@ function paramRefOf(dice: Dice, { isNamespaced }: ParamChoice, cell: string): Fi
   }
 }
 
-/** What bindings and policies of both kinds share. */
+/** Generates the fields shared by validating and mutating policies and their bindings. */
 function policyFrame(dice: Dice, cell: string, param: ParamChoice | null, aim: Aim) {
   const rules = namedRulesOf(dice, 3, aim)
   const variables: { readonly name: string; readonly expression: string }[] = []
@@ -167,7 +166,6 @@ function policyFrame(dice: Dice, cell: string, param: ParamChoice | null, aim: A
   return { spec, uses, bindingOf }
 }
 
-/** A validating policy with its bindings. */
 export function validatingOf(dice: Dice, { name: cell, kinds }: Corner, name: string): readonly KubeObject[] {
   const { spec, uses, bindingOf } = policyFrame(
     dice,
@@ -216,7 +214,7 @@ const applied = (expression: string): Fields => ({
 })
 const patched = (expression: string): Fields => ({ patchType: 'JSONPatch', jsonPatch: { expression } })
 
-/** Of two policies either may come first: what the second does never hangs on the first. */
+/** Policy order is nondeterministic, so these mutations do not depend on other policies. */
 const harmless: readonly Mutation[] = [
   () => applied('Object{metadata: Object.metadata{annotations: {"second": "1"}}}'),
   () => applied('Object{metadata: Object.metadata{annotations: {"second": request.operation}}}'),
@@ -272,8 +270,8 @@ const mutations: readonly Mutation[] = [
 ]
 
 /**
- * A mutating policy with its binding.
- * @param isHarmless true where another mutates the same objects
+ * Generates a mutating policy and its binding.
+ * @param isOrderIndependent set if another policy mutates the same objects
  */
 export function mutatingOf(
   dice: Dice,

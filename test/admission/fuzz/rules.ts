@@ -3,7 +3,7 @@ import type { FuzzKind } from './kinds.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** What rules should mostly meet. */
+/** The operations and kinds that generated rules should usually match. */
 export interface Aim {
   readonly operations: readonly string[]
   readonly kinds: readonly FuzzKind[]
@@ -22,7 +22,7 @@ function aimed({ group, resource, parts }: FuzzKind): readonly [string, readonly
   return [group, [...main, ...parts.flatMap(part => [`${resource}/${part}`, `*/${part}`])]]
 }
 
-/** A rule; those of groups that requests are made on are likelier than others. */
+/** Generates a rule, biased toward the target kinds. */
 function ruleOf(dice: Dice, { operations, kinds }: Aim): Fields {
   const [group, resources] = dice.chance(0.75) ? aimed(dice.pick(kinds)) : dice.pick(resourcesByGroup)
   const anyGroup = dice.chance(0.12)
@@ -45,7 +45,7 @@ const versionOf = (dice: Dice, group: string): string =>
       ? 'v1'
       : 'v1beta1'
 
-/** The server refuses a wildcard beside what it covers. */
+/** The API server rejects a wildcard combined with resources that it covers. */
 function usable(resources: readonly string[]): readonly string[] {
   const wildcard = resources.find(each => each.includes('*'))
   return wildcard === undefined ? resources : [wildcard]
@@ -54,7 +54,7 @@ function usable(resources: readonly string[]): readonly string[] {
 export const rulesOf = (dice: Dice, most: number, aim: Aim): readonly Fields[] =>
   dice.times(1 + dice.below(most), () => ruleOf(dice, aim))
 
-/** The rules may name objects. */
+/** Like `generateRules`, but sometimes adds `resourceNames`. */
 export const namedRulesOf = (dice: Dice, most: number, aim: Aim): readonly Fields[] =>
   rulesOf(dice, most, aim).map(rule => ({
     ...rule,
@@ -71,7 +71,7 @@ function requirement(dice: Dice): Fields {
   return { key, operator, ...(operator.endsWith('In') ? { values: [...dice.some<string>(values)] } : {}) }
 }
 
-/** The label by which all of a cell is held together, and perhaps more. */
+/** Selects the cell's label, with extra requirements at the given probability. */
 export function selectorOf(dice: Dice, cell: string, probability: number): Fields {
   return {
     matchLabels: { 'fuzz-cell': cell },
@@ -81,15 +81,15 @@ export function selectorOf(dice: Dice, cell: string, probability: number): Field
   }
 }
 
-/** A selector that takes all of what is in the cell, or part of it. */
+/** Generates a selector that is not tied to a cell. */
 export const freeSelectorOf = (dice: Dice): Fields =>
   dice.chance(0.8)
     ? { matchExpressions: [requirement(dice)] }
     : { matchLabels: { tier: dice.pick(['web', 'db']) } }
 
 /**
- * Selectors that keep rules within a cell: what is in no namespace passes every namespace selector, and
- * can only be kept out by its own labels.
+ * Confines rules to a cell. Cluster-scoped objects match every namespace selector, so they need an object
+ * selector too.
  */
 export function narrowed(dice: Dice, cell: string, rules: readonly Fields[]): Fields {
   const isNamespaced = rules.every(({ scope }) => scope === 'Namespaced')

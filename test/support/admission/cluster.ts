@@ -1,6 +1,6 @@
 import type { Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 
-/** Objects and answers of a small cluster, for the tests of this folder. */
+/** Builders for the cluster objects and lookup results used in admission tests. */
 export function known(...items: readonly KubeObject[]): Known {
   return { state: 'known', items, staleSince: null }
 }

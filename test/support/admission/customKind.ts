@@ -2,7 +2,7 @@ import type { CustomKind } from '#shared/apiserver/schema/customKind.ts'
 import { readDefinition } from '#shared/apiserver/schema/definition.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
-/** A definition of `Thing` in the group `example.com`, for tests. */
+/** Creates a CRD for `Thing` in the group `example.com`. */
 export function thingDefinition(schema: unknown, more: Readonly<Record<string, unknown>> = {}): object {
   return {
     spec: {
@@ -15,7 +15,7 @@ export function thingDefinition(schema: unknown, more: Readonly<Record<string, u
   }
 }
 
-/** A kind whose `spec` has these properties, and what is said of it besides. */
+/** Creates a kind whose `spec` has these properties. `overrides` extends the `spec` schema. */
 export function thing(properties: unknown, more: Readonly<Record<string, unknown>> = {}): CustomKind {
   const schema = { type: 'object', properties: { spec: { type: 'object', properties, ...more } } }
   const read = readDefinition(thingDefinition(schema), 'v1')

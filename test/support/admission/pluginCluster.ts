@@ -1,11 +1,9 @@
 import type { TraceRequest, World } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, Known, KubeObject } from '#shared/kube/index.ts'
 
-/** Requests and worlds for the tests of this folder. */
-
 const nothing: Known = { state: 'known', items: [], staleSince: null }
 
-/** A world that knows these objects and nothing else; what it knows of a kind may also be given as it is. */
+/** Creates a cluster state from pairs of a kind and either its objects or its load state. */
 export function worldOf(...kinds: readonly (readonly [string, Known | readonly unknown[]])[]): World {
   const known = new Map(
     kinds.map(([kind, given]): [string, Known] => [
@@ -33,7 +31,7 @@ export function unreadable(what: string): Known {
   }
 }
 
-/** The creation of an object, a pod unless something else is said. */
+/** Creates a request that defaults to a Pod CREATE. */
 export function requestOf(object: JsonObject, changes: Partial<TraceRequest> = {}): TraceRequest {
   return {
     operation: 'CREATE',

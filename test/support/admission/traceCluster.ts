@@ -9,17 +9,16 @@ import type {
 import type { JsonObject, Known, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { AuthorizationLookup } from '#shared/rbac/request.ts'
 
-/** A cluster of which everything is known but what a test takes away. */
 export interface Parts {
   readonly objects?: readonly KubeObject[]
-  /** By kind, instead of what `objects` holds. */
+  /** Load states by kind, which override `objects`. */
   readonly known?: Readonly<Record<string, Known>>
   readonly schema?: (kind: TraceRequest['kind']) => SchemaKnown
   readonly authorize?: AuthorizationLookup
-  /** By name of the webhook; one that is not there cannot be known. */
+  /** By webhook name. Webhooks that are not listed have an unknown response. */
   readonly answers?: Readonly<Record<string, WebhookAnswer>>
   readonly served?: readonly ResourceInfo[]
-  /** Takes up the calls of webhooks. */
+  /** Records webhook calls. */
   readonly calls?: WebhookCall[]
   readonly isPartial?: boolean
 }
@@ -104,7 +103,7 @@ export function worldOf(parts: Parts = {}): World {
   }
 }
 
-/** A schema that takes everything. */
+/** A schema that accepts any object. */
 export const anything: SchemaKnown = {
   state: 'known',
   root: 'any',
@@ -119,7 +118,7 @@ export const namespaceNamed = (name: string, labels: Record<string, string> = {}
   metadata: { name, labels: { 'kubernetes.io/metadata.name': name, ...labels } },
 })
 
-/** A request to create a ConfigMap in namespace shop, unless said otherwise. */
+/** Defaults to creating a ConfigMap in namespace shop. */
 export function requestOf(over: Partial<TraceRequest> = {}): TraceRequest {
   return {
     operation: 'CREATE',
@@ -207,6 +206,6 @@ export const mutatingBinding = (policyName: string, spec: object = {}): KubeObje
   spec: { policyName, ...spec },
 })
 
-/** Steps of one kind of object in short: `name outcome`. */
+/** Summarizes the steps of a phase as `name outcome`. */
 export const outcomes = (steps: readonly TraceStep[], phase: TraceStep['phase']): readonly string[] =>
   steps.filter(step => step.phase === phase).map(step => `${step.webhook ?? step.name} ${step.outcome}`)

@@ -88,7 +88,10 @@ interface Tree {
   [key: string]: Tree | KubeObject
 }
 
-/** Builds `data.inventory` from the kinds that Gatekeeper replicates. In a test, it holds every supplied object. */
+/**
+ * Builds `data.inventory` from the kinds that Gatekeeper replicates. In tests, includes every supplied
+ * object.
+ */
 export function readInventory(
   source: EngineObjects,
   isOffline: boolean,

@@ -1,4 +1,4 @@
-/** Builds the queries that opa runs for a Rego template, and reads their answers. */
+/** Builds opa queries for a Rego template and interprets their results. */
 
 import { hiddenText } from '#shared/admission/evaluation/secrecy.ts'
 import { attributesOf, requestNamespace } from '#shared/admission/evaluation/surroundings.ts'
@@ -68,7 +68,7 @@ export function regoRunner(
         query,
         reason: 'The Rego template has not run yet.',
       }
-    // A test prints only messages about its own files.
+    // Tests need no masking, because they use only their own files.
     const isHidden = context.point !== 'test' && (request.kind.kind === 'Secret' || inventory.hasSecrets)
     return outcomeOfAnswer(answer, field, message => (isHidden ? hiddenText : message))
   }

@@ -88,7 +88,7 @@ const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject })
       return { text, kind: parseKind(kind), namespace, name }
     },
   )
-  // Every rule asks about the same subject.
+  // Cached because every rule tests the same subject.
   const answers = new WeakMap<Subject, Mismatch | null>()
   const test: Matcher = subject => {
     const { request, namespace, isNamespace } = subject

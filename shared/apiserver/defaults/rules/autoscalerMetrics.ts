@@ -2,12 +2,12 @@ import { parseQuantity } from '#shared/quantity/parse.ts'
 import { emptyFields, type Fields, type Value } from '../read.ts'
 import { found, text } from './rule.ts'
 
-/** Metrics of autoscalers and their states, from version 1 to version 2 and back. */
+/** Converts HPA metric specs and statuses between autoscaling/v1 and v2. */
 
-/** Conversions by the kind of a metric. */
+/** Keyed by metric source type. */
 type ByKind = Readonly<Record<string, (fields: Fields) => Fields>>
 
-/** Fields of a struct, without those that are nil. */
+/** Builds a struct, omitting undefined fields and empty strings. */
 export function made(fields: Readonly<Record<string, Value | undefined>>): Fields {
   const all = emptyFields()
   for (const [name, value] of Object.entries(fields))
@@ -84,7 +84,7 @@ export const statusOf: ByKind = {
 
 const named = (fields: Fields, name: string): Fields => found(fields, name) ?? emptyFields()
 
-/** Of version 1: what is aimed at stands under names that begin with `target`, what there is with `current`. */
+/** In v1, spec field names start with `target` and status field names with `current`. */
 const oldOf = (part: 'target' | 'current'): ByKind => {
   const value = (fields: Fields): Value | undefined => named(fields, part).value
   const average = (fields: Fields): Value | undefined => named(fields, part).averageValue
@@ -123,7 +123,7 @@ const oldOf = (part: 'target' | 'current'): ByKind => {
 export const oldMetricOf = oldOf('target')
 export const oldStatusOf = oldOf('current')
 
-/** One metric, whichever of its kinds are there. */
+/** Converts every source that is set on a metric. */
 export function converted(metric: Fields, by: ByKind): Fields {
   const all = emptyFields()
   if (metric.type !== undefined) all.type = metric.type

@@ -15,8 +15,8 @@ import {
 } from './rule.ts'
 
 /**
- * Autoscalers of version 1 as the server’s own type has them, which is that of version 2: what version 1
- * has no fields for stands in annotations.
+ * Converts HPAs between autoscaling/v1 and v2, which matches the server's internal type. v1 stores the fields
+ * that it lacks in annotations.
  */
 
 const annotation = (name: string): string => `autoscaling.alpha.kubernetes.io/${name}`
@@ -26,7 +26,7 @@ const kept = {
   currentMetrics: annotation('current-metrics'),
   conditions: annotation('conditions'),
 }
-/** Annotations that version 2 never has. */
+/** Always removed from v2 objects. */
 const autoscalerAnnotations: readonly string[] = [
   ...Object.values(kept),
   annotation('scale-down-tolerance'),
@@ -42,7 +42,7 @@ const annotationTypes = {
   behavior: struct('HorizontalPodAutoscalerBehavior@apis/autoscaling'),
 } satisfies Record<keyof typeof kept, GoType>
 
-/** What an annotation holds; undefined where it holds something else, which the server ignores too. */
+/** Returns undefined if the annotation is missing or invalid. The API server also ignores invalid ones. */
 function readAnnotation(annotations: Fields | undefined, what: keyof typeof kept): Value | undefined {
   const written = annotations?.[kept[what]]
   if (typeof written !== 'string') return undefined
@@ -63,7 +63,7 @@ const cpuMetric = (averageUtilization: Value): Fields =>
     resource: made({ name: 'cpu', target: made({ type: 'Utilization', averageUtilization }) }),
   })
 
-/** The letter of a field that the server’s own type has without JSON names. */
+/** Renames keys recursively. The internal type has no JSON tags, so its keys are capitalized. */
 const renamed = (fields: Fields, change: (name: string) => string): Fields => {
   const all = emptyFields()
   for (const [name, value] of Object.entries(fields)) {
@@ -79,7 +79,6 @@ const renamed = (fields: Fields, change: (name: string) => string): Fields => {
 const lowered = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)
 const raised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
 
-/** Turns an autoscaler of version 1 into one of version 2. */
 export function toVersion2(fields: Fields): void {
   const annotations = found(found(fields, 'metadata'), 'annotations')
   const spec = inside(fields, 'spec')
@@ -113,7 +112,6 @@ const isOfCpu = (metric: Fields): boolean =>
 const utilization = (metric: Fields, of: 'target' | 'current'): Value | undefined =>
   found(found(metric, 'resource'), of)?.averageUtilization
 
-/** Turns an autoscaler of version 2 into one of version 1. */
 export function toVersion1(fields: Fields, writeJson: WriteJson): void {
   const spec = inside(fields, 'spec')
   const status = inside(fields, 'status')
@@ -150,7 +148,7 @@ export function toVersion1(fields: Fields, writeJson: WriteJson): void {
 }
 
 const asVersion2: Rule = { apply: fields => dropAnnotations(fields, autoscalerAnnotations) }
-/** Version 1 goes through the server’s own type and comes back. */
+/** v1 objects round-trip through the internal type. */
 const asVersion1: Rule = {
   apply: (fields, writeJson) => {
     toVersion2(fields)

@@ -8,11 +8,11 @@ const tag = '\\w[\\w.-]{0,127}'
 const digest = '[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}'
 const reference = new RegExp(`^(${host}/)(${path})(?::(${tag}))?(?:@(${digest}))?$`)
 
-/** Digests of the algorithms that the server links. */
+/** The digest algorithms that are compiled into the API server. */
 const digests = /^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$/
 const longest = { reference: 4096, path: 255 }
 
-/** With its registry, as `docker.io/library/x` stands for `x`. */
+/** Adds the default registry: `x` becomes `docker.io/library/x`. */
 function normalized(image: string): string {
   const slash = image.indexOf('/')
   if (slash < 0) return `docker.io/library/${image}`
@@ -24,9 +24,9 @@ function normalized(image: string): string {
   return domain === 'docker.io' && !name.includes('/') ? `${domain}/library/${name}` : `${domain}/${name}`
 }
 
-/** The pull policy of an image for which none was chosen: what is or may be `latest` is pulled always. */
+/** Returns the default pull policy, which is Always for an explicit or implied `latest` tag. */
 export function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
-  // Nothing that long is a reference, and the pattern need not try.
+  // Skip the regular expression for input that cannot be a valid reference.
   if (image.length > longest.reference || /^[a-f0-9]{64}$/.test(image)) return 'IfNotPresent'
   const match = reference.exec(normalized(image))
   if (match === null) return 'IfNotPresent'

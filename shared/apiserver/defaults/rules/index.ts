@@ -1,6 +1,6 @@
 /**
- * What the defaulting and conversion functions of the server do beyond static defaults, by struct. Each
- * rule follows the function SetDefaults_* or Convert_* of that struct in k8s.io/kubernetes pkg/apis.
+ * Defaulting and conversion logic beyond static defaults, keyed by struct. Each rule mirrors the struct's
+ * SetDefaults_* or Convert_* function in k8s.io/kubernetes pkg/apis.
  */
 import { autoscalerRules } from './autoscalers.ts'
 import { otherRules } from './others.ts'

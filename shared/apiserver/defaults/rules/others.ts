@@ -100,7 +100,7 @@ const subject: Rule = {
 }
 
 const alpha = 'rbac.authorization.k8s.io/v1alpha1'
-/** The first version of subjects: the version tells the group, and everybody was a user. */
+/** In v1alpha1, apiVersion implies the API group, and the user `*` means all authenticated users. */
 const alphaSubject: Rule = {
   apply: fields => {
     if (fields.kind === 'User' && fields.name === '*') {
@@ -142,7 +142,7 @@ const customResourceDefinition: Rule = {
   },
 }
 
-/** The server’s own type has no struct for the webhook, only what stands in it. */
+/** The internal type inlines the webhook's fields, so an empty `webhook` is dropped. */
 const customResourceConversion: Rule = {
   apply: fields => {
     const webhook = found(fields, 'webhook')
@@ -158,7 +158,7 @@ const exactCount: Rule = {
   },
 }
 
-/** The first form of device requests: without a class it is one of alternatives, and has no count. */
+/** In v1beta1, a request without a device class lists alternatives and has no count. */
 const flatDeviceRequest: Rule = {
   apply: fields => {
     if (text(fields.deviceClassName) === '') return

@@ -9,7 +9,7 @@ import {
 import { emptyFields, type Fields } from '../read.ts'
 import { fill, found, inside, isEmpty, listed, text } from './rule.ts'
 
-/** What a container of a pod is limited to and does not request, it requests. */
+/** Defaults a container's missing requests to its limits. */
 export function requestsOfLimits(container: Fields): void {
   const resources = found(container, 'resources')
   const limits = found(resources, 'limits')
@@ -33,7 +33,7 @@ function add(total: Amounts, more: Amounts): void {
   for (const [name, amount] of more) {
     const before = total.get(name)
     const sum = before === undefined ? amount : addAmounts(before, amount)
-    // Too far apart to be written out: the one is nothing beside the other.
+    // Addition fails if the magnitudes are too far apart to represent the sum.
     if (typeof sum !== 'string') total.set(name, sum)
   }
 }
@@ -45,7 +45,7 @@ function raise(total: Amounts, least: Amounts): void {
   }
 }
 
-/** The most that a pod’s containers need at a time: sidecars run on beside those that start after them. */
+/** Returns the containers' peak total. Sidecars keep running alongside containers that start later. */
 function aggregated(spec: Fields, which: 'requests' | 'limits'): Amounts {
   const total: Amounts = new Map()
   for (const each of listed(spec, 'containers')) add(total, amountsOf(each, which))
@@ -68,10 +68,9 @@ function aggregated(spec: Fields, which: 'requests' | 'limits'): Amounts {
 }
 
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-')
-/** Resources that a pod as a whole may be given. */
 const isOfPods = (name: string): boolean => name === 'cpu' || name === 'memory' || isHugePages(name)
 
-/** Requests and limits of a pod as a whole, where it has some, are completed by its containers’. */
+/** If a Pod sets Pod-level resources, defaults the missing ones from its containers. */
 export function defaultPodResources(spec: Fields): void {
   const resources = found(spec, 'resources')
   if (resources === undefined) return

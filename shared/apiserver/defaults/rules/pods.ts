@@ -15,7 +15,7 @@ const container: Rule = {
   apply: fields => fill(fields, 'imagePullPolicy', pullPolicyOf(text(fields.image))),
 }
 
-/** A volume of no kind is an empty directory. */
+/** A volume without a source defaults to emptyDir. */
 const volume: Rule = {
   decides: ['emptyDir'],
   apply: fields => {
@@ -32,7 +32,7 @@ const podSpec: Rule = {
   },
 }
 
-/** On the host’s network a container’s ports are the host’s. */
+/** With hostNetwork, hostPort defaults to containerPort. */
 function portsOfHost(spec: Fields): void {
   for (const each of [...listed(spec, 'containers'), ...listed(spec, 'initContainers')]) {
     for (const port of listed(each, 'ports')) {
@@ -71,7 +71,7 @@ const image: Rule = {
   apply: fields => fill(fields, 'pullPolicy', pullPolicyOf(text(fields.reference))),
 }
 
-/** An amount that a limit range sets stands for those that it does not. */
+/** `default` falls back to `max`. `defaultRequest` falls back to `default`, then `min`. */
 const limitRangeItem: Rule = {
   apply: fields => {
     if (fields.type !== 'Container') return
@@ -98,7 +98,7 @@ export const podRules: readonly (readonly [string, Rule])[] = [
   ['LimitRangeItem', limitRangeItem],
 ]
 
-/** For rules of kinds with a template: its labels, where it has any. */
+/** Returns the labels of a spec's Pod template, if any. */
 export function templateLabels(spec: Fields | undefined): Fields | undefined {
   const labels = found(found(found(spec, 'template'), 'metadata'), 'labels')
   return isObject(labels) ? labels : undefined

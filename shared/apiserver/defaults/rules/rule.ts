@@ -1,18 +1,18 @@
 import { emptyFields, type Fields, isObject, type Value } from '../read.ts'
 import type { GoType } from '../table.ts'
 
-/** A value of a Go type as JSON text, without defaults. */
+/** Serializes a value of a Go type to JSON, without defaults. */
 export type WriteJson = (value: Value, type: GoType) => string
 
-/** What the server does to a struct beyond its static defaults. */
+/** Defaulting or conversion logic that static defaults cannot express. */
 export interface Rule {
-  /** Fields whose default it decides upon: the static one of the table is not taken. */
+  /** Fields for which the table's static default is skipped. */
   readonly decides?: readonly string[]
-  /** Sees the struct with its static defaults, the structs inside as they were sent. Changes it. */
+  /** Mutates the struct. Runs after its static defaults and before nested structs are defaulted. */
   readonly apply: (fields: Fields, writeJson: WriteJson) => void
 }
 
-/** A struct within another, which is there from now on. */
+/** Returns a nested struct, creating it if necessary. */
 export function inside(fields: Fields, name: string): Fields {
   const value = fields[name]
   if (isObject(value)) return value
@@ -21,13 +21,12 @@ export function inside(fields: Fields, name: string): Fields {
   return made
 }
 
-/** A struct or map within another; undefined where there is none. */
+/** Returns a nested struct or map, or undefined if it is absent. */
 export function found(fields: Fields | undefined, name: string): Fields | undefined {
   const value = fields?.[name]
   return isObject(value) ? value : undefined
 }
 
-/** The structs of a list. */
 export function listed(fields: Fields | undefined, name: string): readonly Fields[] {
   const value = fields?.[name]
   return Array.isArray(value) ? (value as readonly Value[]).filter(isObject) : []
@@ -38,7 +37,6 @@ export const text = (value: Value | undefined): string => (typeof value === 'str
 export const isEmpty = (map: Fields | undefined): boolean =>
   map === undefined || Object.keys(map).length === 0
 
-/** Fills a field that is absent. */
 export function fill(fields: Fields, name: string, value: Value): void {
   fields[name] ??= value
 }
@@ -49,12 +47,12 @@ export function copyMap(map: Fields): Fields {
   return copy
 }
 
-/** Takes annotations away, which the server’s own types keep elsewhere. */
+/** Removes annotations that the server's internal types store elsewhere. */
 export function dropAnnotations(fields: Fields, names: readonly string[]): void {
   const annotations = found(found(fields, 'metadata'), 'annotations')
   if (annotations === undefined) return
   for (const name of names) delete annotations[name]
 }
 
-/** Of a struct whose fields the rule of the one around it fills. */
+/** Marks fields whose defaults are set by the enclosing struct's rule. */
 export const decidedOutside = (...decides: readonly string[]): Rule => ({ decides, apply: () => undefined })

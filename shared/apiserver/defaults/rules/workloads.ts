@@ -13,21 +13,21 @@ import {
   text,
 } from './rule.ts'
 
-/** Objects that have no labels take those of their template. */
+/** An object without labels inherits its template's labels. */
 function labelsOfTemplate(fields: Fields): void {
   const labels = templateLabels(found(fields, 'spec'))
   if (labels === undefined || !isEmpty(found(found(fields, 'metadata'), 'labels'))) return
   inside(fields, 'metadata').labels = copyMap(labels)
 }
 
-/** A rolling update is filled in where that is the strategy; elsewhere what is given is kept. */
+/** Defaults `rollingUpdate` only for the RollingUpdate strategy. Explicit values are preserved. */
 const rolling = (amounts: Readonly<Record<string, string | number>>): Rule => ({
   decides: ['rollingUpdate'],
   apply: fields => {
     const isRolling = fields.type === 'RollingUpdate'
     const update = isRolling ? inside(fields, 'rollingUpdate') : found(fields, 'rollingUpdate')
     if (update === undefined) return
-    // The server’s own type has no nil here: elsewhere they become 0.
+    // These are not pointers in the internal type, so they become 0 with other strategies.
     for (const [name, amount] of Object.entries(amounts)) fill(update, name, isRolling ? amount : 0)
   },
 })
@@ -44,7 +44,7 @@ const statefulSetUpdate: Rule = {
   },
 }
 
-/** An annotation that the server’s own type keeps as a number of 64 bits. */
+/** Normalizes an annotation that the internal type stores as an int64. */
 function wholeNumber(annotation: string): string {
   const number = /^[+-]?0{0,99}\d{1,19}$/.test(annotation) ? BigInt(annotation.replace('+', '')) : null
   if (number === null || BigInt.asIntN(64, number) !== number) {

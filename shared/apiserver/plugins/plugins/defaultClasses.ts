@@ -20,11 +20,11 @@ import { dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned }
 interface Defaulted {
   readonly plugin: string
   readonly classes: LookedFor
-  /** Annotations of the class that make it the default. */
+  /** Annotations that mark a class as the default. */
   readonly marks: readonly string[]
   /** Field of `spec` that names the class. */
   readonly field: string
-  /** An old annotation that names it, too. */
+  /** Legacy annotation that can also name the class. */
   readonly annotation: string
   readonly words: string
 }
@@ -77,7 +77,7 @@ function setDefault(object: JsonObject, world: World, how: Defaulted): GateResul
   return mutated(how.plugin, filled, `Sets the default ${how.words}, ${name}.`, { name, field })
 }
 
-/** Of several defaults the newest, then the first by name. */
+/** Picks the newest default class, breaking ties by name. */
 function newestDefault(classes: readonly KubeObject[], marks: readonly string[]): string | null {
   const defaults = classes.filter(each => {
     const annotations = fieldsOf(fieldsOf(each.metadata).annotations)

@@ -23,7 +23,7 @@ const plugin = 'LimitRanger'
 const rangeKind = { group: '', version: 'v1', kind: 'LimitRange' }
 const annotation = 'kubernetes.io/limit-ranger'
 
-/** Fills what containers do not ask for. Source: kubernetes, plugin/pkg/admission/limitranger. */
+/** Applies default requests and limits. Source: kubernetes, plugin/pkg/admission/limitranger. */
 export const limitDefaults: Gate = {
   plugin,
   run: (request, object, world) =>
@@ -41,7 +41,7 @@ export const limitDefaults: Gate = {
     }),
 }
 
-/** Refuses what is outside of the limits. */
+/** Denies objects that violate a LimitRange. */
 export const limitBounds: Gate = {
   plugin,
   run: (request, object, world) =>
@@ -94,7 +94,7 @@ function withRanges(
 
 interface Filled {
   readonly pod: JsonObject
-  /** e.g. `cpu request for container web`. */
+  /** The applied defaults, such as `cpu request for container web`. */
   readonly set: readonly string[]
 }
 

@@ -11,7 +11,7 @@ import { podSum, resourcesOf } from '#shared/quantity/podResources.ts'
 import { type Amount, compareScaled as compareAmounts, printAmount } from '#shared/quantity/quantity.ts'
 import { type Amounts, amountsAt, milliValue } from '#shared/quantity/resourceList.ts'
 
-/** What an object breaks of a LimitRange, in the server's words. */
+/** A LimitRange violation, with the API server's message. */
 export interface LimitProblem {
   readonly message: string
   /** Field of the LimitRange. */
@@ -23,7 +23,7 @@ interface Asked {
   readonly limits: Amounts
 }
 
-/** Problems in the order of limits; of one limit by resource, as the order of the server is not fixed. */
+/** Violations within a limit are sorted by resource name, as the API server's order is random. */
 export function limitProblems(
   range: KubeObject,
   resource: string,
@@ -51,7 +51,7 @@ function askedBy(type: string, resource: string, object: JsonObject, minor: numb
   if (type === 'Container')
     return [...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].map(ofOne)
   if (type !== 'Pod') return []
-  // Resources of the whole pod count since 1.34; here only these two.
+  // Pod-level resources apply since 1.34, and LimitRanger considers only CPU and memory.
   const isPodLevel = (name: string): boolean => minor >= 34 && (name === 'cpu' || name === 'memory')
   const sum = (which: 'requests' | 'limits') => podSum(object, which, { podLevel: isPodLevel })
   return [{ requests: sum('requests'), limits: sum('limits') }]

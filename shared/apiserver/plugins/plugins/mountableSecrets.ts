@@ -53,8 +53,8 @@ function usesOf(container: JsonObject): readonly SecretUse[] {
 }
 
 /**
- * Why a pod may not use a secret, as the account does not list it; null where it may use all. Volumes come
- * first, then init containers, containers and pull secrets; of a pod that is debugged the added containers.
+ * Returns an error for the first Secret that the ServiceAccount does not list, or null. Checks volumes, init
+ * containers, containers, then pull secrets. An ephemeral container update checks only ephemeral containers.
  */
 export function foreignSecret(
   pod: JsonObject,

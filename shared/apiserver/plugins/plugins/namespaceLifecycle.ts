@@ -8,8 +8,8 @@ const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
 const immortal: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
 
 /**
- * Nothing is written into a namespace that is not there, nothing made in one that is going. Source:
- * apiserver, pkg/admission/plugin/namespace/lifecycle.
+ * Denies writes to a missing namespace and creates in a terminating one. Source: apiserver,
+ * pkg/admission/plugin/namespace/lifecycle.
  */
 export const namespaceLifecycle: Gate = {
   plugin,

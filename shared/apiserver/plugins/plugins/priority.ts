@@ -22,13 +22,13 @@ const plugin = 'Priority'
 const classKind = { group: 'scheduling.k8s.io', version: 'v1', kind: 'PriorityClass' }
 
 interface Established {
-  /** Empty where no class gives the priority. */
+  /** The PriorityClass name, or empty if no class applies. */
   readonly name: string
   readonly value: number
   readonly preemptionPolicy: string
 }
 
-/** A pod gets the number of its priority class. Source: kubernetes, plugin/pkg/admission/priority. */
+/** Sets a Pod's priority from its class. Source: kubernetes, plugin/pkg/admission/priority. */
 export const priority: Gate = {
   plugin,
   run: (request, object, world) => {
@@ -40,7 +40,7 @@ export const priority: Gate = {
   },
 }
 
-/** There is one default at most. */
+/** Allows at most one default PriorityClass. */
 export const priorityClassDefault: Gate = {
   plugin,
   run: (request, object, world) => {

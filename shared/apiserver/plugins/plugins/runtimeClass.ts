@@ -20,7 +20,7 @@ const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
 const mismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
 
 /**
- * A pod takes overhead, node selector and tolerations of its runtime class. Source: kubernetes,
+ * Applies a RuntimeClass's overhead, node selector and tolerations to a Pod. Source: kubernetes,
  * plugin/pkg/admission/runtimeclass.
  */
 export const runtimeClass: Gate = {
@@ -50,7 +50,7 @@ export const runtimeClass: Gate = {
     }),
 }
 
-/** What is set by hand must be what the class says. */
+/** Validates that the Pod's overhead matches its RuntimeClass. */
 export const runtimeClassOverhead: Gate = {
   plugin,
   run: (request, object, world) =>
@@ -121,7 +121,7 @@ function scheduled(request: TraceRequest, pod: JsonObject, scheduling: JsonObjec
   return { steps: [], object: placed }
 }
 
-/** Of two tolerations of which one covers the other, that one stays. */
+/** Removes tolerations that are covered by a broader one. */
 export function mergeTolerations(all: readonly JsonObject[]): readonly JsonObject[] {
   const merged: JsonObject[] = []
   for (const [index, each] of all.entries()) {

@@ -18,14 +18,14 @@ const plugin = 'ServiceAccount'
 const accountKind = { group: '', version: 'v1', kind: 'ServiceAccount' }
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount'
 const volumePrefix = 'kube-api-access-'
-/** Stands for the five letters that the server draws. */
+/** Placeholder for the five random characters that the API server generates. */
 const drawnLetters = 'xxxxx'
 const mirrorAnnotation = 'kubernetes.io/config.mirror'
-/** Seconds; the server gives tokens of pods an hour and seven seconds. */
+/** The API server's fixed lifetime for projected tokens. */
 const tokenSeconds = 3607
 
 /**
- * A pod has a service account, its token and its pull secrets. Source: kubernetes,
+ * Sets a Pod's ServiceAccount, token volume and image pull secrets. Source: kubernetes,
  * plugin/pkg/admission/serviceaccount.
  */
 export const serviceAccount: Gate = {
@@ -49,7 +49,7 @@ export const serviceAccount: Gate = {
   },
 }
 
-/** What the account lets mount is looked at again when everything has changed the pod. */
+/** Rechecks mountable secrets after all mutations have been applied. */
 export const serviceAccountSecrets: Gate = {
   plugin,
   run: (request, object, world) => {
@@ -157,7 +157,7 @@ function enforceSecrets(
   return passed(plugin, pod, `ServiceAccount ${name} lists every Secret that the Pod uses.`, { name: shown })
 }
 
-/** `serviceAccount` is the old name of the field, which the server keeps in step. */
+/** The API server keeps the deprecated `serviceAccount` field in sync. */
 const withNames = (spec: JsonObject, name: string): JsonObject =>
   withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name)
 

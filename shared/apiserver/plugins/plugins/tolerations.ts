@@ -5,10 +5,10 @@ import { dependsOnContent, isRequestOn, mutated, passed, unconcerned } from '../
 
 const notReady = 'node.kubernetes.io/not-ready'
 const unreachable = 'node.kubernetes.io/unreachable'
-/** Seconds; the default of the server's `--default-not-ready-toleration-seconds` and its twin. */
+/** Default of `--default-{not-ready,unreachable}-toleration-seconds`. */
 const defaultSeconds = 300
 
-/** New nodes are not ready. Source: kubernetes, plugin/pkg/admission/nodetaint. */
+/** Taints new nodes as not ready. Source: kubernetes, plugin/pkg/admission/nodetaint. */
 export const taintNodes: Gate = {
   plugin: 'TaintNodesByCondition',
   run: (request, object) => {
@@ -27,7 +27,10 @@ export const taintNodes: Gate = {
   },
 }
 
-/** Pods stay 300 s on a node that went away. Source: kubernetes, plugin/pkg/admission/defaulttolerationseconds. */
+/**
+ * Lets Pods tolerate a not-ready or unreachable node for 300 seconds. Source: kubernetes,
+ * plugin/pkg/admission/defaulttolerationseconds.
+ */
 export const defaultTolerationSeconds: Gate = {
   plugin: 'DefaultTolerationSeconds',
   run: (request, object) => {

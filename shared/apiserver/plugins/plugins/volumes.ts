@@ -11,7 +11,10 @@ const finalizers: readonly (readonly [string, string, string])[] = [
   ['storage.k8s.io', 'volumeattributesclasses', 'kubernetes.io/vac-protection'],
 ]
 
-/** Storage in use is not deleted. Source: kubernetes, plugin/pkg/admission/storage/storageobjectinuseprotection. */
+/**
+ * Adds finalizers that prevent deletion of storage in use. Source: kubernetes,
+ * plugin/pkg/admission/storage/storageobjectinuseprotection.
+ */
 export const storageObjectInUse: Gate = {
   plugin: 'StorageObjectInUseProtection',
   run: (request, object) => {
@@ -32,7 +35,7 @@ export const storageObjectInUse: Gate = {
 const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' }
 
 /**
- * Only a bound claim grows, and only if its class allows it. Source: kubernetes,
+ * Allows expansion only for a bound PVC whose StorageClass supports it. Source: kubernetes,
  * plugin/pkg/admission/storage/persistentvolume/resize.
  */
 export const volumeClaimResize: Gate = {
@@ -70,7 +73,7 @@ function grows(object: JsonObject, old: JsonObject): boolean {
   return before === undefined ? wanted.unscaled > 0n : compareAmounts(wanted, before) > 0
 }
 
-/** Name of a claim's storage class: the old annotation, else the field. */
+/** The legacy annotation takes precedence over `spec.storageClassName`. */
 export function classOf(claim: JsonObject): string {
   const annotations = objectOf(ownValue(objectOf(ownValue(claim, 'metadata')), 'annotations'))
   const annotated = ownValue(annotations, 'volume.beta.kubernetes.io/storage-class')

@@ -12,9 +12,7 @@ import {
   sorted,
 } from './pod.ts'
 
-/**
- * Checks of the baseline level with the words of the server. Source: k8s.io/pod-security-admission, policy.
- */
+/** Baseline checks, with upstream's messages. Source: k8s.io/pod-security-admission, policy. */
 
 export const privileged: Check = pod => {
   const bad = namesOf(pod.containers.filter(each => ownValue(securityOf(each), 'privileged') === true))
@@ -185,7 +183,7 @@ function seLinuxCheck(allowed: readonly string[]): Check {
 const podSeccomp = 'seccomp.security.alpha.kubernetes.io/pod'
 const containerSeccomp = 'container.seccomp.security.alpha.kubernetes.io/'
 
-/** Until 1.18 profiles were annotations. */
+/** Through 1.18, seccomp profiles were set with annotations. */
 export const seccompAnnotations: Check = pod => {
   const keys = [podSeccomp, ...namesOf(pod.containers).map(name => `${containerSeccomp}${name}`)]
   const bad = new Set<string>()
@@ -201,7 +199,7 @@ export const seccompAnnotations: Check = pod => {
   return { reason: 'seccompProfile', detail: `forbidden ${words} ${sorted(bad).join(', ')}` }
 }
 
-/** Type of the profile that is set; null where none is. */
+/** Returns null if no seccomp profile is set. */
 export function seccompType(owner: JsonObject): string | null {
   const profile = securityPart(owner, 'seccompProfile')
   return profile === null ? null : textAt(profile, 'type')
@@ -237,7 +235,7 @@ const sysctls29 = [
 ]
 const sysctls32 = [...sysctls29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']
 
-/** Sysctls by the minor release since which they are allowed. */
+/** Revisions of the sysctl allowlist, each with the minor version that introduced it. */
 export const sysctlChecks: readonly (readonly [number, Check])[] = [
   [0, sysctlCheck(sysctls10)],
   [27, sysctlCheck(sysctls27)],

@@ -3,14 +3,14 @@ import type { LevelVersion } from './levels.ts'
 import type { Check, CheckedPod, Violation } from './pod.ts'
 import * as restricted from './restricted.ts'
 
-/** A check with its revisions, each since a minor release. */
+/** A check's revisions, each paired with the minor version that introduced it. */
 interface VersionedCheck {
   readonly revisions: readonly (readonly [number, Check])[]
-  /** Baseline check that a restricted one replaces where it applies. */
+  /** The baseline check that this restricted check overrides. */
   readonly replaces?: string
 }
 
-// Both lists are sorted by name as the server sorts them: its texts come in this order.
+// Both lists are sorted by check name to match the order in the API server's messages.
 const baselineChecks: readonly (readonly [string, VersionedCheck])[] = [
   ['appArmorProfile', since(0, baseline.appArmorProfile)],
   ['capabilities_baseline', since(0, baseline.capabilitiesBaseline)],
@@ -79,9 +79,8 @@ function exceptOwnUsersSince35(minor: number, check: Check): VersionedCheck {
 }
 
 /**
- * What a level of a version forbids of a pod, in the server's order: baseline first, then restricted, each by
- * name of the check. Checks newer than the server are not in it.
- * @param serverMinor minor release of the server
+ * Returns violations in API server order: baseline, then restricted, each sorted by check name. Skips checks
+ * that are newer than the server.
  */
 export function violations(
   { level, version }: LevelVersion,

@@ -18,15 +18,15 @@ import { namespaceLabels, plugin } from './namespaces.ts'
 import { type CheckedPod, checkedPod } from './pod.ts'
 
 const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
-/** Subresources of pods that change nothing of what is checked. */
+/** Pod subresources that cannot change any checked field. */
 const ignoredSubresources: ReadonlySet<string> = new Set([
   ...['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'],
 ])
 const unknownConfiguration = 'PodSecurity is assumed to have no exemptions and no cluster-wide defaults.'
 
 /**
- * Pods are held against the levels of their namespace; templates of pods are only warned of and audited.
- * Source: k8s.io/pod-security-admission, admission/admission.go.
+ * Enforces the namespace's levels on Pods. Pod templates get only warnings and audit annotations. Source:
+ * k8s.io/pod-security-admission, admission/admission.go.
  */
 export const podSecurity: Gate = {
   plugin,
@@ -112,7 +112,7 @@ function withPolicy(
 ): GateResult {
   const found = findObject(world, namespaceKind, '', request.namespace)
   if (found.state === 'unknown') return notKnown(plugin, object, found, { name: request.namespace })
-  // What is in no namespace that exists was refused before.
+  // NamespaceLifecycle has already denied requests for a missing namespace.
   if (found.state === 'absent') return unconcerned(object)
   return decide(readPolicy(objectOf(ownValue(objectOf(found.object.metadata), 'labels'))))
 }
@@ -175,7 +175,7 @@ function evaluate(
 const aggregated = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] ?? '') : `[${errors.join(', ')}]`
 
-/** Only images, and how many containers there are, make an update worth a look. */
+/** An update is checked only if it changes an image or the set of containers. */
 function isSignificant(pod: JsonObject, old: JsonObject): boolean {
   const lists = (object: JsonObject, name: string) => objectsAt(objectOf(ownValue(object, 'spec')), name)
   for (const name of ['containers', 'initContainers']) {

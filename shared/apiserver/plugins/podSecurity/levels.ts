@@ -5,16 +5,16 @@ const levels: readonly Level[] = ['privileged', 'baseline', 'restricted']
 
 export interface LevelVersion {
   readonly level: Level
-  /** Minor of a release, `v1.<minor>`. */
+  /** The minor version in `v1.<minor>`. */
   readonly version: number | 'latest'
 }
 
-/** What a namespace asks of its pods. */
+/** The policy defined by a namespace's labels. */
 export interface PodSecurityPolicy {
   readonly enforce: LevelVersion
   readonly audit: LevelVersion
   readonly warn: LevelVersion
-  /** Labels that cannot be read, in the server's words. */
+  /** The API server's error messages for invalid labels. */
   readonly errors: readonly string[]
 }
 
@@ -27,14 +27,13 @@ export const levelText = ({ level, version }: LevelVersion): string =>
 export const sameLevel = (one: LevelVersion, other: LevelVersion): boolean =>
   one.level === other.level && one.version === other.version
 
-/** Positive where `one` is stricter. */
+/** Positive if `a` is stricter than `b`. */
 export const compareLevels = (one: Level, other: Level): number =>
   Math.sign(levels.indexOf(one) - levels.indexOf(other))
 
 /**
- * Labels of a namespace as a policy; what cannot be read enforces all and audits and warns of nothing.
- * Defaults are those of a server without configuration. Source: k8s.io/pod-security-admission,
- * api/helpers.go.
+ * Parses namespace labels. An invalid level means restricted for enforce, and privileged for audit and warn.
+ * Assumes the default plugin configuration. Source: k8s.io/pod-security-admission, api/helpers.go.
  */
 export function readPolicy(labels: JsonObject): PodSecurityPolicy {
   const errors: string[] = []

@@ -20,7 +20,7 @@ export const plugin = 'PodSecurity'
 const podKind = { group: '', version: 'v1', kind: 'Pod' }
 const field = `metadata.labels["${labelPrefix}enforce"]`
 
-/** Labels of a namespace must be readable; a stricter level warns of the pods that are there already. */
+/** Validates Pod Security labels and warns about existing Pods that violate a stricter level. */
 export function namespaceLabels(request: TraceRequest, object: JsonObject, world: World): GateResult {
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'The result depends on the namespace’s labels')

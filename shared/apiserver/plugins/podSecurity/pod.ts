@@ -8,7 +8,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 
-/** What checks look at: a pod, or the template of one. */
+/** The input to a check, from a Pod or a Pod template. */
 export interface CheckedPod {
   readonly spec: JsonObject
   readonly annotations: JsonObject
@@ -16,7 +16,6 @@ export interface CheckedPod {
   readonly containers: readonly JsonObject[]
 }
 
-/** Why a check forbids a pod: in a few words, and what exactly. */
 export interface Violation {
   readonly reason: string
   readonly detail: string
@@ -35,7 +34,7 @@ export function checkedPod(metadata: JsonObject, spec: JsonObject): CheckedPod {
 
 export const securityOf = (owner: JsonObject): JsonObject => objectOf(ownValue(owner, 'securityContext'))
 
-/** A field of the security context as an object, or null where it is not set. */
+/** Returns an object field of the security context, or null if it is unset. */
 export function securityPart(owner: JsonObject, name: string): JsonObject | null {
   const security = securityOf(owner)
   return isSet(security, name) ? objectOf(ownValue(security, name)) : null
@@ -55,12 +54,12 @@ export const plural = (singular: string, many: string, count: number): string =>
 export const containersInWords = (names: readonly string[]): string =>
   `${plural('container', 'containers', names.length)} ${quoted(names)}`
 
-/** `pod and containers "a", "b"`: who sets something forbidden. */
+/** Lists the sources of a forbidden value, such as `pod and containers "a", "b"`. */
 export function settersInWords(isPod: boolean, names: readonly string[]): string {
   return [...(isPod ? ['pod'] : []), ...(names.length > 0 ? [containersInWords(names)] : [])].join(' and ')
 }
 
-/** Pods in a user namespace of their own are root of nothing. */
+/** Root in a user namespace has no privileges on the host. */
 export const hasOwnUsers = (pod: CheckedPod): boolean => ownValue(pod.spec, 'hostUsers') === false
 
 export const isWindows = (pod: CheckedPod): boolean =>

@@ -52,7 +52,7 @@ const allowedVolumes = [
   ...['configMap', 'csi', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim'],
   ...['projected', 'secret'],
 ]
-/** In the order in which the server names the first that is set. */
+/** Order matters: the API server reports the first type that is set. */
 const restrictedKinds = [
   ...['hostPath', 'gcePersistentDisk', 'awsElasticBlockStore', 'gitRepo', 'nfs', 'iscsi', 'glusterfs', 'rbd'],
   ...[
@@ -113,13 +113,13 @@ export const seccompRestricted: Check = pod => {
   }
 }
 
-/** Since 1.25 pods that say they are for Windows need not set what Windows does not have. */
+/** Since 1.25, Windows Pods are exempt from Linux-only settings. */
 export const exceptWindows =
   (check: Check): Check =>
   pod =>
     isWindows(pod) ? null : check(pod)
 
-/** Since 1.35 pods with users of their own may run as root. */
+/** Since 1.35, Pods in a user namespace may run as root. */
 export const exceptOwnUsers =
   (check: Check): Check =>
   pod =>

@@ -21,7 +21,7 @@ import { type Evaluator, evaluatorOf } from './usage.ts'
 const plugin = 'ResourceQuota'
 const quotaKind = { group: '', version: 'v1', kind: 'ResourceQuota' }
 
-/** What is not stored, and events. */
+/** Quotas ignore events and resources that are not persisted. */
 const ignored: ReadonlySet<string> = new Set([
   ...['bindings', 'componentstatuses', 'events', 'events.events.k8s.io'],
   ...['tokenreviews', 'selfsubjectreviews'].map(name => `${name}.authentication.k8s.io`),
@@ -32,8 +32,8 @@ const ignored: ReadonlySet<string> = new Set([
 ])
 
 /**
- * What is used and what the request adds must stay within every quota that applies. The last of all
- * plugins. Source: apiserver, pkg/admission/plugin/resourcequota/controller.go.
+ * Denies a request that would exceed any matching quota. Runs after all other plugins. Source: apiserver,
+ * pkg/admission/plugin/resourcequota/controller.go.
  */
 export const resourceQuota: Gate = {
   plugin,
@@ -55,7 +55,7 @@ export const resourceQuota: Gate = {
   },
 }
 
-// Of all others only the number of objects counts.
+// Other resources are tracked by object count only.
 const isMeasured = ({ resource }: TraceRequest): boolean =>
   resource.group === '' && ['pods', 'services', 'persistentvolumeclaims'].includes(resource.resource)
 
@@ -98,7 +98,7 @@ const withSteps = (steps: readonly TraceStep[], result: GateResult): GateResult 
   steps: [...steps, ...result.steps],
 })
 
-/** Why a quota that applies refuses before anything is counted. */
+/** Returns an error if the object omits required resources or the quota's usage is unknown. */
 function unusable(quota: KubeObject, object: JsonObject, evaluator: Evaluator): string | null {
   const { name } = identityOf(quota)
   const tracked = namesOf(quota, 'hard').filter(evaluator.tracks)
@@ -109,7 +109,7 @@ function unusable(quota: KubeObject, object: JsonObject, evaluator: Evaluator): 
   return `status unknown for quota: ${name}, resources: ${inOrder(tracked).join(',')}`
 }
 
-/** An update is charged for what it adds, if the stored object was charged to the same quota. */
+/** An update is charged only the increase if the old object counted against the same quota. */
 function addedTo(request: TraceRequest, quota: KubeObject, evaluator: Evaluator, usage: Amounts): Amounts {
   const old = objectOf(request.oldObject)
   const isStored = textAt(objectOf(ownValue(old, 'metadata')), 'resourceVersion') !== ''

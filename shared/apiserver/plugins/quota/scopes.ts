@@ -11,12 +11,11 @@ import {
 import { amountsAt } from '#shared/quantity/resourceList.ts'
 import { integerAt } from '../json.ts'
 
-/** A scope of a quota with its operator. */
 export interface Scope {
   readonly name: string
   readonly operator: string
   readonly values: readonly string[]
-  /** Field of the quota. */
+  /** The scope's field path in the ResourceQuota. */
   readonly field: string
 }
 
@@ -62,7 +61,7 @@ export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolea
   }
 }
 
-/** Whether a claim is in a scope: only that of its volume attributes class. */
+/** VolumeAttributesClass is the only scope that applies to PVCs. */
 export function claimInScope(scope: Scope, claim: JsonObject): boolean {
   if (scope.name !== 'VolumeAttributesClass') return false
   const status = objectOf(ownValue(claim, 'status'))
@@ -77,7 +76,7 @@ export function claimInScope(scope: Scope, claim: JsonObject): boolean {
   )
 }
 
-/** Of several names one that is selected is enough. */
+/** Matches if any of the names satisfies the operator. */
 function selects({ operator, values }: Scope, names: readonly string[]): boolean {
   switch (operator) {
     case 'Exists':
@@ -98,7 +97,7 @@ export function isTerminating(pod: JsonObject): boolean {
   return seconds !== null && seconds >= 0
 }
 
-/** A pod of which nothing asks for cpu or memory. */
+/** A Pod is BestEffort if it has no CPU or memory requests or limits. */
 function isBestEffort(pod: JsonObject, minor: number): boolean {
   const decided = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
   if (decided !== '') return decided === 'BestEffort'
@@ -110,7 +109,7 @@ function isBestEffort(pod: JsonObject, minor: number): boolean {
       return ['cpu', 'memory'].some(name => (amounts.get(name)?.unscaled ?? 0n) > 0n)
     })
   }
-  // Resources of the whole pod, where there are any, stand for those of its containers since 1.34.
+  // Since 1.34, pod-level resources take precedence over container resources.
   if (minor >= 34 && isSet(spec, 'resources')) return !asks(spec)
   return ![...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].some(asks)
 }

@@ -18,13 +18,13 @@ import { claimInScope, isTerminating, podInScope, type Scope } from './scopes.ts
 
 /** How objects of a kind count against quotas. Source: kubernetes, pkg/quota/v1/evaluator/core. */
 export interface Evaluator {
-  /** Whether the request can change what is used. */
+  /** Whether the request can change quota usage. */
   readonly handles: boolean
-  /** Whether a resource that a quota tracks is one of this kind. */
+  /** Whether this evaluator is responsible for a quota resource name. */
   readonly tracks: (resource: string) => boolean
   readonly inScope: (scope: Scope, object: JsonObject) => boolean
   readonly usage: (object: JsonObject) => Amounts
-  /** What containers do not say and must, for these tracked resources; null where nothing is missing. */
+  /** Returns an error if containers omit required requests or limits, or null. */
   readonly missing: (tracked: readonly string[], object: JsonObject) => string | null
 }
 
@@ -32,7 +32,6 @@ const aliases: ReadonlySet<string> = new Set([
   ...['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'],
 ])
 
-/** The evaluator of the resource of a request. */
 export function evaluatorOf(request: TraceRequest, object: JsonObject, world: World): Evaluator {
   const { group, resource } = request.resource
   if (group === '' && resource === 'pods') return podEvaluator(request, object, world)
@@ -53,7 +52,7 @@ const podResources: ReadonlySet<string> = new Set([
   ...['count/pods', 'pods', 'cpu', 'memory', 'ephemeral-storage'],
   ...['cpu', 'memory', 'ephemeral-storage'].flatMap(name => [`requests.${name}`, `limits.${name}`]),
 ])
-/** Tracking these makes it an error not to ask for them. */
+/** If a quota tracks one of these resources, every container must specify it. */
 const mandatory: readonly string[] = [
   ...['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'],
 ]
@@ -75,7 +74,7 @@ function podEvaluator(request: TraceRequest, object: JsonObject, world: World): 
   }
 }
 
-// A resource of a device or another extended resource can only be tracked as a request.
+// Quotas can track only requests, not limits, for devices and other extended resources.
 const isExtended = (name: string): boolean =>
   name.startsWith('requests.deviceclass.resource.kubernetes.io/') ||
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
@@ -102,7 +101,7 @@ function podUsage(pod: JsonObject, { now, minor }: World): Amounts {
   return new Map([...counted, ...used])
 }
 
-/** Pods that have ended, or should have, use nothing but their place. */
+/** Pods that have finished or are past their deletion grace period count only toward `count/pods`. */
 function isOver(pod: JsonObject, now: number): boolean {
   const phase = textAt(objectOf(ownValue(pod, 'status')), 'phase')
   if (phase === 'Failed' || phase === 'Succeeded') return true
@@ -175,7 +174,7 @@ const ofClass = '.storageclass.storage.k8s.io/'
 
 function claimEvaluator(request: TraceRequest): Evaluator {
   return {
-    // What its status changes is booked and never refused.
+    // Status updates can change usage but are never denied.
     handles: request.subresource === '',
     tracks: name =>
       name === 'count/persistentvolumeclaims' ||

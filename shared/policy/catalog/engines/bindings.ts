@@ -14,7 +14,7 @@ import { fact, selectorCondition } from '../match.ts'
 import type { CatalogBinding, Outcome } from '../types.ts'
 import { deliveryProblem, type EngineCluster } from './problems.ts'
 
-/** The rule of a legacy Kyverno policy, as written. */
+/** Returns the raw rule object of a legacy Kyverno policy. */
 export const writtenRule = ({ object }: EnginePolicy, field: string): unknown =>
   listAt(object, 'spec', 'rules')[Number(/^spec\.rules\[(\d+)\]$/.exec(field)?.[1])]
 

@@ -8,7 +8,7 @@ import { type Entry, endOf } from './entries.ts'
 const eventType = ({ meaning }: Entry) =>
   meaning === null ? 'Normal' : meaning === 'warning' ? 'Warning' : 'Other'
 
-/** What happened, one line each, the latest first. */
+/** Lists timeline entries, newest first. */
 export function EntryTable({
   entries,
   caption,

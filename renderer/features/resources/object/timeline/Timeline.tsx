@@ -15,10 +15,9 @@ import {
 import type { Entry } from './entries.ts'
 import styles from './Timeline.module.css'
 
-/** The axis moves on this often, in milliseconds. */
 const pace = 5000
 
-/** What happened to the object on one axis of time: rollouts, restarts and probes at a glance. */
+/** Plots the object's rollouts, restarts and events on a time axis. */
 export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
   const [chosen, setChosen] = useState<Span | null>(null)
   const now = useNow(pace)
@@ -39,7 +38,7 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
       {lanes.length === 0 ? (
         <p className={styles.hint}>No recorded activity in this time range.</p>
       ) : (
-        // The list below has every entry in words.
+        // Hidden from screen readers because the list below has the same entries as text.
         <div className={styles.lanes} aria-hidden="true">
           {lanes.map(lane => (
             <LaneLine key={`${lane.type} ${lane.name}`} lane={lane} axis={axis} />
@@ -90,7 +89,7 @@ function LaneLine({ lane, axis }: { readonly lane: Lane; readonly axis: Axis }) 
   )
 }
 
-/** Shorter than this share of the axis, something is a point. */
+/** Entries shorter than this fraction of the axis are drawn as points. */
 const leastBar = 0.008
 
 function Mark({ entry, axis }: { readonly entry: Entry; readonly axis: Axis }) {
@@ -117,7 +116,7 @@ const clock = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-d
 const day = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' })
 const year = new Intl.DateTimeFormat(undefined, { month: 'short', year: 'numeric' })
 const dayLength = 86_400_000
-/** Further right on the axis there is no room for words. */
+/** Labels beyond this fraction of the axis would overflow. */
 const lastLabel = 0.93
 
 function AxisLine({ axis }: { readonly axis: Axis }) {

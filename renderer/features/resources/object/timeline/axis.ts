@@ -3,7 +3,7 @@ import { type Entry, endOf } from './entries.ts'
 const minute = 60_000
 const hour = 60 * minute
 
-/** Spans of time that the axis may show, in milliseconds, with their names. */
+/** Selectable time ranges. Lengths are in milliseconds. */
 export const spans = [
   { id: '15m', label: '15 minutes', length: 15 * minute },
   { id: '1h', label: '1 hour', length: hour },
@@ -13,10 +13,10 @@ export const spans = [
 ] as const
 export type Span = (typeof spans)[number]['id'] | 'all'
 
-/** What began a little before the axis does is cut rather than shown in a corner of a longer one. */
+/** Clips entries that start just before a span, rather than switching to a much longer span. */
 const slack = 1.1
 
-/** The shortest span that shows all events, or what happened last where there are none. */
+/** Returns the shortest span that shows all events, or the latest entry if there are no events. */
 export function fittingSpan(entries: readonly Entry[], now: number): Span {
   const events = entries.filter(({ type }) => type === 'event')
   const [latest] = entries
@@ -25,7 +25,7 @@ export function fittingSpan(entries: readonly Entry[], now: number): Span {
   return spans.find(({ length }) => oldest >= now - length * slack)?.id ?? 'all'
 }
 
-/** From when to when, in milliseconds since the epoch. */
+/** Times are in milliseconds since the epoch. */
 export interface Axis {
   readonly start: number
   readonly end: number
@@ -38,7 +38,7 @@ export function axisOf(span: Span, entries: readonly Entry[], now: number): Axis
   return { start: oldest - (now - oldest) * 0.02, end: now }
 }
 
-/** Where a moment is on the axis, 0 to 1. */
+/** Returns the position of a timestamp on the axis, from 0 to 1. */
 export function placeOn({ start, end }: Axis, moment: number): number {
   return Math.min(1, Math.max(0, (moment - start) / (end - start)))
 }
@@ -48,7 +48,7 @@ const steps = [1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720, 1440, 2880, 10_080, 
 )
 const mostTicks = 7
 
-/** Round moments on the axis. */
+/** Returns tick timestamps, aligned to round local times. */
 export function ticksOf({ start, end }: Axis): readonly number[] {
   const step = steps.find(one => (end - start) / one <= mostTicks) ?? (end - start) / mostTicks
   const offset = new Date(start).getTimezoneOffset() * minute
@@ -58,7 +58,7 @@ export function ticksOf({ start, end }: Axis): readonly number[] {
   return ticks
 }
 
-/** One line of the timeline. */
+/** One row of the timeline. */
 export interface Lane {
   readonly name: string
   readonly type: Entry['type']
@@ -66,10 +66,10 @@ export interface Lane {
 }
 
 const order: readonly Entry['type'][] = ['change', 'condition', 'container', 'event']
-/** More lines than this are no glance any more. */
+/** Keeps the chart easy to scan. */
 const mostLanes = 14
 
-/** What happened within the axis, in lines: changes, conditions, containers, then events by reason. */
+/** Groups visible entries into lanes: changes, conditions, containers, then events by reason. */
 export function lanesOf(
   entries: readonly Entry[],
   { start }: Axis,

@@ -3,25 +3,25 @@ import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/inde
 import { counted } from '#shared/text/index.ts'
 import { conditionsOf } from '../summary/conditions.ts'
 
-/** Something that happened to an object, or went on for a while. */
+/** A point or interval on an object's timeline. */
 export interface Entry {
   readonly id: string
   readonly type: 'event' | 'change' | 'condition' | 'container'
-  /** What it stands beside on the axis: a reason, a container, the changes or the conditions. */
+  /** The row label: an event reason, a container name, or a category such as "Conditions". */
   readonly lane: string
   /** Milliseconds since the epoch. */
   readonly from: number
-  /** The same as `from` for a moment; null: it still goes on. */
+  /** Equals `from` for a point in time. Null if the entry is ongoing. */
   readonly to: number | null
   readonly meaning: Meaning | null
   readonly title: string
   readonly detail: string
-  /** How often it happened; 1 for what is no event. */
+  /** Number of occurrences. Always 1 for entries other than events. */
   readonly count: number
   readonly source: string
 }
 
-/** All that is known to have happened to an object, the latest first. */
+/** Returns all timeline entries of an object, newest first. */
 export function entriesOf(
   object: KubeObject,
   revisions: readonly Revision[],
@@ -37,18 +37,17 @@ export function entriesOf(
   return entries.filter(({ from }) => from > 0).sort((a, b) => endOf(b) - endOf(a) || (a.id < b.id ? -1 : 1))
 }
 
-/** The oldest revision that was seen is how the object was when it was opened: that is no change. */
+/** Drops the oldest observed revision, which is the initial state rather than a change. */
 function changes(revisions: readonly Revision[]): readonly Revision[] {
   const first = revisions.findLast(({ origin }) => origin === 'seen')
   return revisions.filter(revision => revision !== first)
 }
 
-/** When an entry was last so; what goes on is as late as its start, so that it does not stay on top. */
+/** Ongoing entries use their start time, so that they do not always sort first. */
 export function endOf({ from, to }: Entry): number {
   return to ?? from
 }
 
-/** An event as an entry. */
 export function entryOfEvent({
   id,
   type,
@@ -114,7 +113,7 @@ function conditionEntries(object: KubeObject): readonly Entry[] {
   )
 }
 
-/** How containers of a pod run and ran, as far as their status keeps it: this run and the one before. */
+/** Returns each container's current and previous run. The Pod status records no earlier runs. */
 function containerEntries(object: KubeObject): readonly Entry[] {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
     .flatMap(list => listAt(object, 'status', list))

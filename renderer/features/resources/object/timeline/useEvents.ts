@@ -10,7 +10,7 @@ interface Events {
   readonly hasUid: boolean
 }
 
-/** Events about the object of the page, live. */
+/** Watches the events of the page's object. */
 export function useEvents(): Events {
   const { context, object } = useSubject()
   const { uid = '', namespace = '' } = object.metadata

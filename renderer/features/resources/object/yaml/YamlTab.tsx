@@ -66,7 +66,7 @@ function useNotes(): FieldNotes {
   return useMemo(() => new FieldNotes(value, object), [value, object])
 }
 
-/** A key that is heard wherever the focus is in the view, and before those of the object. */
+/** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */
 function useKey(chord: string, run: () => void): void {
   const isActive = useIsViewActive()
   const latest = useRef(run)
@@ -84,7 +84,7 @@ function useKey(chord: string, run: () => void): void {
   }, [isActive, chord])
 }
 
-/** One editor for the life of the tab; what it asks for always comes from the latest render. */
+/** Creates one editor for the tab's lifetime. Its callbacks always come from the latest render. */
 function useViewer(text: string, sources: ViewerSources, settings: EditorSettings) {
   const place = useRef<HTMLDivElement>(null)
   const viewer = useRef<YamlViewer | null>(null)
@@ -116,7 +116,7 @@ function useViewer(text: string, sources: ViewerSources, settings: EditorSetting
   }
 }
 
-/** What is known of the field under the cursor, always at the same place. */
+/** Shows the type, owners and description of the field under the cursor. */
 function Note({ note }: { readonly note: FieldNote | null }) {
   if (note === null) return null
   return (

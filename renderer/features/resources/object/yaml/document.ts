@@ -1,16 +1,16 @@
 import { type LinePath, type YamlLine, yamlLines } from '#shared/diff/index.ts'
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
 
-/** An object as text, with the field of each line. */
+/** An object's YAML, with the field path of each line. */
 export interface YamlDocument {
   readonly text: string
-  /** Line numbers from 1. Field names and list indices; empty outside of any field. */
+  /** Returns the field names and list indices for a 1-based line. Empty outside any field. */
   pathAt(line: number): readonly (string | number)[]
 }
 
 /**
- * @param withRecords managedFields and the last-applied annotation: records of who wrote what that
- * are half of many objects.
+ * @param includeManagedFields Whether to include managedFields and the last-applied annotation, which often
+ * make up half of an object.
  */
 export function yamlDocument(object: KubeObject, withRecords: boolean): YamlDocument {
   const lines = yamlLines(withRecords ? object : withoutRecords(object))
@@ -22,7 +22,7 @@ export function yamlDocument(object: KubeObject, withRecords: boolean): YamlDocu
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** True when there is something that `withRecords` brings in. */
+/** Whether the object has managedFields or the last-applied annotation. */
 export function hasRecords({ metadata }: KubeObject): boolean {
   return metadata?.managedFields !== undefined || metadata?.annotations?.[lastApplied] !== undefined
 }

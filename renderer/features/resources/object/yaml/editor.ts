@@ -22,16 +22,16 @@ import type { FieldNote } from './fieldNotes.ts'
 
 export interface ViewerSources {
   readonly label: string
-  /** What is known of the field on a line, numbered from 1. */
+  /** Describes the field on a 1-based line. */
   readonly noteAt: (line: number) => FieldNote | null
-  /** Who owns the field on a line, as short text for the margin. */
+  /** Returns the gutter text for a line: the managers of its field. */
   readonly blameAt: (line: number) => string
   readonly onLine: (line: number) => void
 }
 
 const blameSlot = new Compartment()
 
-/** The editor as a reader of YAML: folds, finds, explains, changes nothing. */
+/** A read-only YAML editor with folding, search and field documentation. */
 export class YamlViewer extends TextEditor {
   readonly #sources: ViewerSources
 
@@ -68,7 +68,7 @@ function extensionsFor(sources: ViewerSources): Extension {
     EditorView.updateListener.of(update => {
       if (update.selectionSet || update.docChanged) sources.onLine(lineOf(update.view))
     }),
-    // Tab leaves the editor: it takes no text.
+    // Tab is left unbound so that it moves focus out of the read-only editor.
     keymap.of([...searchKeymap, ...foldKeymap, ...defaultKeymap]),
   ]
 }
@@ -151,7 +151,7 @@ class ModeWidget extends WidgetType {
 
 const modeField = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
-/** Behind file modes, which are stored as decimal numbers, the octal form that people write. */
+/** Shows the octal form after each file mode, since the API stores modes in decimal. */
 const fileModes = viewportDecorations(modesIn)
 
 function modesIn(view: EditorView): DecorationSet {

@@ -1,7 +1,7 @@
 import { type SchemaSet, type Shape, shapeOfSchema } from '#shared/diff/index.ts'
 import { type FieldOwner, type KubeObject, ownersAt, readOwnership } from '#shared/kube/index.ts'
 
-/** What is known of the field on a line. */
+/** A field's documentation and owners. */
 export interface FieldNote {
   readonly path: string
   readonly type: string

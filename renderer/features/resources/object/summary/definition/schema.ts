@@ -16,7 +16,7 @@ export interface ValidationRule {
 
 const maxDepth = 40
 
-/** The schema of each version, in the order of the definition. */
+/** The schema of each version, in the order listed in the CRD. */
 export function schemasOf(definition: unknown): ReadonlyMap<string, unknown> {
   return new Map(
     listAt(definition, 'spec', 'versions').map(version => [

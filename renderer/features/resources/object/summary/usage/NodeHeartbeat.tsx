@@ -6,10 +6,10 @@ import { useSubject } from '../../subject.ts'
 
 const leases = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
 const leaseNamespace = 'kube-node-lease'
-/** What kubelets set where nobody says otherwise. Seconds. */
+/** The kubelet's default lease duration. */
 const usualDuration = 40
 
-/** When the node was last heard of: by its lease, which it renews every few seconds, and by its status. */
+/** Shows when the node last renewed its Lease and last reported its status. */
 export function NodeHeartbeat() {
   const { context, ref, object } = useSubject()
   const lease = useStream('objects.watch', {
@@ -44,7 +44,7 @@ export function NodeHeartbeat() {
 }
 
 function LateChip({ since, seconds }: { readonly since: number; readonly seconds: number }) {
-  // Renders again as the age ticks.
+  // Re-render as time passes.
   useAge(since)
   if (Date.now() - since < seconds * 1000) return null
   return <Chip meaning="bad">overdue</Chip>

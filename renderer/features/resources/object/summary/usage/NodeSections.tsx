@@ -13,7 +13,7 @@ import { useSubject } from '../../subject.ts'
 import { podColumns, podFigures } from './podColumns.ts'
 import styles from './Usage.module.css'
 
-/** How full the node is, and the pods on it. */
+/** The node's allocated resources and its Pods. */
 export function NodeSections() {
   const { context, ref } = useSubject()
   const { value } = useLooked('usage.object', { context, ref, labelSelector: '' })

@@ -13,11 +13,11 @@ export interface PartTableProps {
   readonly subject: UsageSubject
 }
 
-/** Use, request and limit of each container, and of all as the scheduler counts them. */
+/** Usage, requests and limits per container, with totals as the scheduler calculates them. */
 export function PartTable({ parts, total, subject }: PartTableProps) {
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a group that may scroll sideways, no set of fields
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    // biome-ignore lint/a11y/useSemanticElements: this is a scroll container, not a fieldset
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
     <div className={objectStyles.tablePlace} role="group" aria-label="Usage by container" tabIndex={0}>
       <table className={`${objectStyles.table} ${styles.parts}`}>
         <caption className="visually-hidden">CPU and memory by container</caption>

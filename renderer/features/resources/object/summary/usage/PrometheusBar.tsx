@@ -26,7 +26,7 @@ export interface RangeChoiceProps {
   readonly onRange: (range: HistoryRange | 'live') => void
 }
 
-/** How far back the charts go: as long as Gatehouse looked, or what Prometheus kept. */
+/** Selects the chart's time range: live samples or Prometheus history. */
 export function RangeChoice({ prometheus, range, onRange }: RangeChoiceProps) {
   const isAgreed = prometheus?.state === 'found' && prometheus.agreed !== null && !prometheus.isProtected
   if (!isAgreed) return null
@@ -44,7 +44,7 @@ export function RangeChoice({ prometheus, range, onRange }: RangeChoiceProps) {
   )
 }
 
-/** Offers to ask a Prometheus that was found, and says where figures come from. */
+/** Offers to connect to a discovered Prometheus, and shows the source of the metrics. */
 export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusState | null }) {
   switch (prometheus?.state) {
     case undefined:

@@ -14,7 +14,7 @@ import type { UsageSubject } from './subject.ts'
 import styles from './Usage.module.css'
 import { useHistory, usePrometheus } from './usePrometheus.ts'
 
-/** CPU and memory of the object over time, with what is requested and where the limit is. */
+/** Charts the object's CPU and memory over time, with its requests and limits. */
 export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
   const { context, ref } = useSubject()
   const { labelSelector } = subject
@@ -88,7 +88,7 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
   )
 }
 
-/** As the containers stand in the pod, so that a line keeps its colour. */
+/** Sorts lines in the Pod's container order, so that each line keeps its color. */
 function inOrder(lines: readonly Line[], { parts }: ObjectUsage): readonly Line[] {
   const place = ({ name }: Line): number => {
     const found = parts.findIndex(part => part.name === name)
@@ -117,7 +117,7 @@ function boundsOf(usage: ObjectUsage, { type }: UsageSubject, { name }: Line): t
     const room = usage.node?.allocatable[unit] ?? null
     return [
       ...boundOf('requested', requests, '--accent'),
-      // The limits of many pods together end none of them.
+      // The sum of limits on a node or in a namespace is not enforced, so it is not drawn.
       ...(type === 'node' ? boundOf('allocatable', room, '--text-2') : []),
       ...(type === 'pod' || type === 'workload' ? boundOf('limit', limits, '--bad') : []),
     ]

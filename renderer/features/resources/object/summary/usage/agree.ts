@@ -1,7 +1,7 @@
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Agrees that a service is asked for histories in a context; null takes it back. */
+/** Sets the Prometheus Service to query in a context. Null disconnects it. */
 export function agree(context: ContextId, service: string | null): Promise<null> {
   return engine.call('usage.agree', { context, service })
 }

@@ -1,7 +1,7 @@
 import { column } from '#renderer/components/table/index.ts'
 import type { Column } from '#shared/ipc/index.ts'
 
-/** Pods of a node, beside their figures. */
+/** Columns of a node's Pod table, excluding the usage columns. */
 export const podColumns: readonly Column[] = [
   column('Namespace'),
   column('Name'),

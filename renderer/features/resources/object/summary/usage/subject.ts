@@ -1,14 +1,14 @@
 import { kindInfo, kindOf, mapSelector, selectorAt } from '#shared/kinds/index.ts'
 import { type KubeObject, printLabelSelector } from '#shared/kube/index.ts'
 
-/** What has figures of use of its own. */
+/** An object that has usage metrics. */
 export interface UsageSubject {
   readonly type: 'pod' | 'workload' | 'node' | 'namespace'
-  /** Of a workload: selects its pods. */
+  /** Selects a workload's Pods. Empty for other types. */
   readonly labelSelector: string
 }
 
-/** How an object is asked for its figures; null for what has none. */
+/** Returns null if the object has no usage metrics. */
 export function usageSubject(object: KubeObject): UsageSubject | null {
   const { group, kind } = kindOf(object)
   if (group === '' && kind === 'Pod') return { type: 'pod', labelSelector: '' }
@@ -19,7 +19,7 @@ export function usageSubject(object: KubeObject): UsageSubject | null {
   const selector = isController
     ? mapSelector(object, 'spec', 'selector')
     : selectorAt(object, 'spec', 'selector')
-  // An empty selector would be every pod of the namespace.
+  // An empty selector would match every Pod in the namespace.
   if (selector === null || selector.length === 0) return null
   return { type: 'workload', labelSelector: printLabelSelector(selector) }
 }
