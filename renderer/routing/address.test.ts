@@ -7,7 +7,7 @@ import { plainQuestion } from './question.ts'
 const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-describe('an address goes through its text unchanged', () => {
+describe('round-trips through formatAddress and parseAddress', () => {
   const addresses: readonly Address[] = [
     { view: 'contexts' },
     { view: 'settings' },
@@ -163,7 +163,7 @@ describe('an address goes through its text unchanged', () => {
   })
 })
 
-describe('what is no address is refused', () => {
+describe('rejects invalid addresses', () => {
   it.each([
     '#/x',
     '#/c/',
@@ -179,20 +179,20 @@ describe('what is no address is refused', () => {
   ])('%s', text => expect(parseAddress(text)).toBeNull())
 })
 
-it.each(['-1', 'x', '1e9', '99999999', ''])('a row %j is none', text => {
+it.each(['-1', 'x', '1e9', '99999999', ''])('ignores the invalid row %j', text => {
   expect(parseAddress(`#/c/dev/l/core/v1/pods?row=${text}`)).toMatchObject({ query: { row: 0 } })
 })
 
-it('the core group has a name in addresses', () => {
+it('formats the core group as "core"', () => {
   expect(addressOf.list('dev', pods, { namespaces: ['shop'] })).toBe('#/c/dev/l/core/v1/pods?ns=shop')
 })
 
-it('a cluster-scoped object has _ for its namespace', () => {
+it('uses _ as the namespace of a cluster-scoped object', () => {
   const ref = { resource: { group: '', version: 'v1', resource: 'nodes' }, namespace: '', name: 'n1' }
   expect(addressOf.object('dev', ref, 'yaml')).toBe('#/c/dev/o/core/v1/nodes/_/n1/yaml')
 })
 
-describe('an address of an earlier version', () => {
+describe('withoutSecrets', () => {
   const secret = encodeURIComponent('kind: Secret\nstringData: {a: hunter2}')
 
   it.each([
@@ -201,10 +201,10 @@ describe('an address of an earlier version', () => {
     `#/c/dev/scratchpad?scratch=policy&text=${secret}`,
     `#/c/dev/scratchpad?object=yaml&yaml=${secret}`,
     `#/c/dev/nowhere?yaml=${secret}`,
-  ])('%s loses the Secret in it', text => expect(withoutSecrets(text)).not.toContain('hunter2'))
+  ])('removes the Secret from %s', text => expect(withoutSecrets(text)).not.toContain('hunter2'))
 
   it.each(['#/c/dev/whatif?object=yaml&yaml=kind%3A+Pod', '#/c/dev/l/core/v1/pods?q=yaml', '#/nowhere'])(
-    '%s stays as it is',
+    'leaves %s unchanged',
     text => expect(withoutSecrets(text)).toBe(text),
   )
 })

@@ -17,10 +17,10 @@ const places: readonly ComparePlace[] = [
   { ...plainCompare, tab: 'manifests', path: '~/a b/ü?&' },
 ]
 
-it.each(places)('a comparison is read from its address as it was: %#', place => {
+it.each(places)('round-trips compare parameters: %#', place => {
   expect(parseCompare(new URLSearchParams(compareText(place).slice(1)))).toEqual(place)
 })
 
-it('what is no object is none', () => {
+it('ignores invalid object references and tabs', () => {
   expect(parseCompare(new URLSearchParams('before=a|b&after=|||&tab=no'))).toEqual(plainCompare)
 })

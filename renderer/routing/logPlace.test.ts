@@ -3,7 +3,7 @@ import { logTargetKey, parseLogPlace, plainLogFilter, plainLogLooks, plainLogOpt
 
 const pod = 'kind=/v1/pods&ns=shop&name=web-0'
 
-it('what a query says badly is as if it were not said', () => {
+it('ignores invalid parameters', () => {
   const bad =
     'tail=-1&since=0&around=1000&level=loud&time=soon&column=&findPattern=1&field=is:only&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
   expect(parseLogPlace(new URLSearchParams(`${pod}&${bad}`))).toEqual({
@@ -20,7 +20,7 @@ it('what a query says badly is as if it were not said', () => {
   })
 })
 
-it('targets have the same key only when they are the same', () => {
+it('returns equal keys only for equal targets', () => {
   const selector = { type: 'selector', namespace: 'shop', labelSelector: 'app=web' } as const
   const key = logTargetKey(selector)
   expect(logTargetKey({ ...selector })).toBe(key)

@@ -33,41 +33,41 @@ const open =
     ids.includes(id)
 const pods = (context: string, query = '') => `#/c/${encodeURIComponent(context)}/l/core/v1/pods${query}`
 
-describe('a link', () => {
-  it('to no context is followed', () => {
+describe('resolveLink', () => {
+  it('navigates if the link has no context', () => {
     expect(followLink('#/settings', contexts, open())).toEqual({ type: 'go', address: '#/settings' })
   })
 
-  it('to an open context is followed, by its name or its id', () => {
+  it('navigates to an open context by name or ID', () => {
     const expected = { type: 'go', address: pods('/a#prod') }
     expect(followLink(pods('prod'), contexts, open('/a#prod'))).toEqual(expected)
     expect(followLink(pods('/a#prod'), contexts, open('/a#prod'))).toEqual(expected)
   })
 
-  it('to a context that is not open is asked about', () => {
+  it('requires confirmation for a closed context', () => {
     expect(followLink(pods('prod'), contexts, open('/b#dev'))).toMatchObject({
       type: 'ask',
       candidates: [{ id: '/a#prod' }],
     })
   })
 
-  it('to a name that several contexts have is asked about, even if one of them is open', () => {
+  it('requires confirmation for an ambiguous name, even if one match is open', () => {
     expect(followLink(pods('dev'), contexts, open('/b#dev'))).toMatchObject({
       type: 'ask',
       candidates: [{ id: '/b#dev' }, { id: '/c#dev' }],
     })
   })
 
-  it('cannot pass off a context under the id of another', () => {
+  it("does not let a context's name impersonate another context's ID", () => {
     expect(followLink(pods('/a#prod'), contexts, open())).toMatchObject({ candidates: [{ name: 'prod' }] })
   })
 
-  it('to a context that is not there leads nowhere, and so does what is no address', () => {
+  it('rejects unknown contexts and invalid addresses', () => {
     expect(followLink(pods('gone'), contexts, open())).toEqual({ type: 'nowhere', name: 'gone' })
     expect(followLink('#/c/prod/x/y', contexts, open())).toEqual({ type: 'nowhere', name: null })
   })
 
-  it('opens no further context by a merged list', () => {
+  it('does not open the additional contexts of a merged list', () => {
     const merged = '?with=%2Fb%23dev&with=%2Fc%23dev'
     expect(followLink(pods('prod', merged), contexts, open('/a#prod', '/b#dev'))).toEqual({
       type: 'go',
@@ -76,7 +76,7 @@ describe('a link', () => {
   })
 })
 
-describe('the link of a view', () => {
+describe('toDeepLink', () => {
   const linkFor = (text: string) => {
     const address = parseAddress(text)
     return address === null ? null : linkOf(address, contexts)
@@ -92,9 +92,9 @@ describe('the link of a view', () => {
     ],
     // Another context's name equals this context's ID.
     ['#/c/%2Fa%23prod', 'gatehouse://c/prod'],
-  ])('%s is %s', (text, link) => expect(linkFor(text)).toBe(link))
+  ])('converts %s to %s', (text, link) => expect(linkFor(text)).toBe(link))
 
-  it('leads back to where it was made', () => {
+  it('round-trips through resolveLink', () => {
     const link = linkFor(pods('/a#prod', '?ns=shop')) ?? ''
     const outcome = followLink(link.replace('gatehouse://', '#/'), contexts, open('/a#prod'))
     expect(outcome).toEqual({ type: 'go', address: pods('/a#prod', '?ns=shop') })

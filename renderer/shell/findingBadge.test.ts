@@ -7,6 +7,6 @@ it.each([
   [['low', 'info', 'low'], '2 low-severity findings'],
   [['medium', 'low'], '1 medium-severity finding'],
   [['low', 'high', 'medium', 'high'], '2 high-severity findings'],
-] as const)('of findings %j the badge tells %s', (severities, text) => {
+] as const)('summarizes %j as %s', (severities, text) => {
   expect(worstOf(severities.map(severity => ({ severity })))?.text ?? null).toBe(text)
 })

@@ -20,7 +20,7 @@ const items = [
 ]
 const found = (text: string) => bestItems(items, text, 10).map(({ title }) => title)
 
-describe('the palette', () => {
+describe('palette ranking', () => {
   it.each([
     ['po', 'Pods'],
     ['pdb', 'PodDisruptionBudgets'],
@@ -30,11 +30,11 @@ describe('the palette', () => {
     ['post', 'post-office'],
     ['admission', 'ValidatingAdmissionPolicies'],
     ['disrbud', 'PodDisruptionBudgets'],
-  ])('finds for %s first %s', (text, title) => {
+  ])('given %s, ranks %s first', (text, title) => {
     expect(found(text)[0]).toBe(title)
   })
 
-  it('shows everything for nothing, and nothing for what is not there', () => {
+  it('returns all items for empty text and none if nothing matches', () => {
     expect(found('')).toHaveLength(items.length)
     expect(found('xyz')).toEqual([])
   })
@@ -48,18 +48,18 @@ describe('the palette', () => {
     ['team', false],
     ['psn', false],
     ['udgets', true],
-  ])('knows kinds by the beginnings of their words: %s is one: %s', (text, isFound) => {
+  ])('matches kinds by word prefixes: %s -> %s', (text, isFound) => {
     expect(rank(item('PodDisruptionBudgets'), text) > 0).toBe(isFound)
     expect(rank(item('PersistentVolumeClaims'), 'team')).toBe(0)
   })
 
-  it('is quick with a kind whose name has very many ways to be abbreviated', () => {
+  it('stays fast on a name with many possible abbreviations', () => {
     const started = performance.now()
     expect(rank(item('A'.repeat(253)), `${'a'.repeat(100)}b`)).toBe(0)
     reportBudget('palette.long-name', performance.now() - started, 'ms', 500)
   })
 
-  it('finds a context by what stands behind its name, after those that are called so', () => {
+  it("ranks a context's detail matches below name matches", () => {
     const context = (name: string, detail: string): PaletteItem => ({
       ...item(name, [], 'Contexts'),
       detail,
@@ -77,13 +77,10 @@ describe('the palette', () => {
     expect(titles('prod team-a')).toEqual(['prod'])
   })
 
-  it.each(['Actions', 'Objects', 'Contexts'] as const)(
-    'finds %s by whole letters alone, never scattered',
-    group => {
-      expect(rank(item('Use dark theme', [], group), 'team')).toBe(0)
-      expect(rank(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
-    },
-  )
+  it.each(['Actions', 'Objects', 'Contexts'] as const)('does not fuzzy-match %s', group => {
+    expect(rank(item('Use dark theme', [], group), 'team')).toBe(0)
+    expect(rank(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
+  })
 
   it('ranks an exact object name between exact and partial names of kinds', () => {
     const object = (name: string): PaletteItem => ({
@@ -107,7 +104,7 @@ describe('the palette', () => {
     expect(keepOrder([c, b], [a, b], true)).toEqual([a, b, c])
   })
 
-  it('needs every word', () => {
+  it('requires every word to match', () => {
     expect(rank(item('Close tab'), 'tab close')).toBeGreaterThan(0)
     expect(rank(item('Close tab'), 'tab open')).toBe(0)
   })

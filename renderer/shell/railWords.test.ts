@@ -16,6 +16,6 @@ it.each([
   [session('ready'), null, 'connected', 'warning'],
   [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, dump, 'snapshot', null],
   [session('unreachable'), dump, 'failed to load', 'bad'],
-] as const)('a tile tells the state of its context: %#', (from, of, state, badge) => {
+] as const)('returns the tile status for a session: %#', (from, of, state, badge) => {
   expect(tileWords(from, of)).toEqual({ state, badge })
 })

@@ -9,7 +9,7 @@ it.each([
   [['shop', 'till'], [], '2 namespaces'],
   [[], ['prod', 'stage'], '3 contexts'],
   [['shop'], ['prod'], 'shop, 2 contexts'],
-])('a list of namespaces %j over its own and %j is told by “%s”', (namespaces, merged, detail) => {
+])('describes namespaces %j and merged contexts %j as “%s”', (namespaces, merged, detail) => {
   expect(listDetail({ namespaces, merged })).toBe(detail)
 })
 
@@ -20,7 +20,7 @@ it.each([
   [{ resource: pods }, 'pods'],
   [{ resource: pods, subresource: 'exec' }, 'pods/exec'],
   [{ resource: pods, name: 'web-0' }, 'web-0'],
-])('a question of admission %j is told by “%s”', (part, detail) => {
+])('describes the admission query %j as “%s”', (part, detail) => {
   expect(tracedName({ ...plainQuestion, ...part })).toBe(detail)
 })
 

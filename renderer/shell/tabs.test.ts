@@ -53,30 +53,30 @@ describe('tabs of a context', () => {
     expect(closeTab(tabs, 2).preview).toBeUndefined()
   })
 
-  it('follow a list whose filter changes', () => {
+  it("reuses a list's tab when its filter changes", () => {
     const tabs = visit(noTabs, pods)
     expect(visit(tabs, shopPods)).toEqual({ addresses: [shopPods], active: 0, preview: 0 })
   })
 
-  it('follow a question of admission that changes', () => {
+  it('reuses the Trace tab when its query changes', () => {
     const asked = visit(noTabs, '#/c/dev/whatif', true)
     const next = '#/c/dev/whatif?op=delete&ns=shop'
     expect(visit(asked, next)).toEqual({ addresses: [next], active: 0 })
     expect(visit(asked, '#/c/dev/pipeline').addresses).toEqual(['#/c/dev/pipeline'])
   })
 
-  it('merge stored Pipeline and What happens if tabs into one', () => {
+  it('merges saved tabs for both Trace routes into one', () => {
     const addresses = ['#/c/dev/whatif?ns=shop', pods, '#/c/dev/pipeline?op=delete']
     expect(mergeDuplicates({ addresses, active: 2 })).toEqual({ addresses: addresses.slice(1), active: 1 })
     expect(mergeDuplicates({ addresses, active: 1 })).toEqual({ addresses: addresses.slice(0, 2), active: 1 })
   })
 
-  it('follow an object whose tab changes', () => {
+  it("reuses an object's tab when its section changes", () => {
     const tabs = visit(noTabs, web, true)
     expect(visit(tabs, web.replace('summary', 'yaml')).addresses).toHaveLength(1)
   })
 
-  it('stay the same object when nothing changes', () => {
+  it('returns the same object if nothing changes', () => {
     const tabs = visit(noTabs, pods)
     expect(visit(tabs, pods)).toBe(tabs)
   })
@@ -86,24 +86,24 @@ describe('tabs of a context', () => {
     [2, 2, 1],
     [0, 2, 1],
     [2, 0, 0],
-  ])('closing tab %d while %d is in front leaves %d in front', (index, active, after) => {
+  ])('closing tab %d while %d is active activates %d', (index, active, after) => {
     expect(closeTab({ addresses: ['a', 'b', 'c'], active }, index).active).toBe(after)
   })
 
-  it('may all be closed', () => {
+  it('allows closing the last tab', () => {
     expect(closeTab({ addresses: ['a'], active: 0 }, 0)).toEqual({ addresses: [], active: -1 })
   })
 })
 
-describe('tabs that are moved or closed together', () => {
+describe('moving and bulk-closing tabs', () => {
   const tabs = { addresses: ['a', 'b', 'c', 'd'], active: 1 }
 
-  it('keep the same one in front when one is moved', () => {
+  it('preserves the active tab when a tab moves', () => {
     expect(moveTab(tabs, 1, 3)).toEqual({ addresses: ['a', 'c', 'd', 'b'], active: 3 })
     expect(moveTab(tabs, 3, 0)).toEqual({ addresses: ['d', 'a', 'b', 'c'], active: 2 })
   })
 
-  it('stay the same object when nothing moves', () => {
+  it('returns the same object if nothing moves', () => {
     expect(moveTab(tabs, 0, -1)).toBe(tabs)
   })
 
@@ -112,11 +112,11 @@ describe('tabs that are moved or closed together', () => {
     ['others', 1, { addresses: ['b'], active: 0 }],
     ['right', 2, { addresses: ['a', 'b', 'c'], active: 1 }],
     ['right', 0, { addresses: ['a'], active: 0 }],
-  ] as const)('closing the %s of tab %d', (which, index, after) => {
+  ] as const)('closes scope "%s" relative to tab %d', (which, index, after) => {
     expect(closeOthers(tabs, index, which)).toEqual(after)
   })
 })
 
-it('a list of several contexts is the same tab as the list of its own context', () => {
+it("uses the same tab for a multi-context list and its primary context's list", () => {
   expect(tabIdentity(`${pods}?with=prod&with=stage`)).toBe(tabIdentity(pods))
 })

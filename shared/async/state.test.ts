@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Observable, observeState } from './index.ts'
 
-test('the present value is taken first, then only what changed, conflated', async () => {
+test('returns the current value first, then coalesces changes', async () => {
   const source = new Observable(1)
   let notified = 0
   const state = observeState(source, () => {
@@ -19,7 +19,7 @@ test('the present value is taken first, then only what changed, conflated', asyn
   expect(state.take()).toBeUndefined()
 })
 
-test('closing releases the subscription and silences it', async () => {
+test('unsubscribes and stops notifying on close', async () => {
   const source = new Observable(1)
   let notified = 0
   const state = observeState(source, () => {

@@ -39,13 +39,13 @@ describe('values and errors', () => {
     expect(outcome(source, object)).toBe(expected)
   })
 
-  it('names the type that a whole expression must have', () => {
+  it('reports the expected result type', () => {
     const compiled = plainEnvironment().compile('object.flag', { returns: [types.bool] })
     expect(compiled.message).toBe('must evaluate to bool but got dyn')
   })
 })
 
-describe('costs, as the server counts them', () => {
+describe('runtime cost', () => {
   it.each([
     ['object.replicas', 2],
     ['object.replicas > 5', 3],
@@ -61,13 +61,13 @@ describe('costs, as the server counts them', () => {
     expect(evaluateOn(plainEnvironment().compile(source), object).cost).toBe(cost)
   })
 
-  it('ends an evaluation at its limit, and nothing absorbs that', () => {
+  it('stops at the cost limit, even inside a logical operator', () => {
     const compiled = plainEnvironment().compile('object.list.all(x, x > 0) || true')
     const { result } = evaluateOn(compiled, object, { costLimit: 5 })
     expect(result).toMatchObject({ message: 'operation cancelled: actual cost limit exceeded' })
   })
 
-  it('ends an evaluation that nobody waits for any more', () => {
+  it('stops a canceled evaluation', () => {
     const compiled = plainEnvironment().compile('object.all(x, x >= 0)')
     const list = Array.from({ length: 10_000 }, (_, at) => at)
     const { result } = evaluateOn(compiled, list, { isCancelled: () => true })
@@ -82,7 +82,7 @@ describe('older servers', () => {
     [28, "duration('x')", 'program instantiation failed: type conversion error'],
     [29, "duration('x')", 'invalid duration argument'],
     [31, '[1].all(i, v, true)', 'undeclared reference'],
-  ])('1.%i refuses %s', (minor, source, part) => {
+  ])('1.%i rejects %s', (minor, source, part) => {
     expect(plainEnvironment(minor).compile(source).message).toContain(part)
   })
 })

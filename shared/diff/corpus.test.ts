@@ -17,8 +17,8 @@ if (!isThere) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARE
 
 const read = (name: string): KubeObject => parse(readFileSync(join(folder, name), 'utf8')) as KubeObject
 
-describe.skipIf(!isThere)('objects of public projects', () => {
-  it('a webhook configuration differs from the live one in what was injected, and says by whom', () => {
+describe.skipIf(!isThere)('Argo CD corpus', () => {
+  it('finds the injected caBundle and its field manager', () => {
     const desired = read('diff-desired-vwc.yaml')
     const live = read('diff-live-vwc.yaml')
     const node = compare(withoutServerFields(desired), withoutServerFields(live), {
@@ -31,7 +31,7 @@ describe.skipIf(!isThere)('objects of public projects', () => {
     expect(owners.map(owner => owner.manager)).toEqual(['external-secrets'])
   })
 
-  it('a definition of 1.4 MB prints, reads back and compares (times are reported, not judged)', () => {
+  it('round-trips and diffs a 1.4 MB CRD', () => {
     const definition = read('crd-applicationsets-huge.yaml')
     const changed = { ...definition, metadata: { ...definition.metadata, labels: { changed: 'yes' } } }
     const began = performance.now()

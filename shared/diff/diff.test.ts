@@ -88,22 +88,22 @@ function pairOf(seed: number): readonly [unknown, unknown] {
   return [before, mutated(before, random)]
 }
 
-describe('comparison of random objects', () => {
-  it('replayed on the earlier value, changes give the later one', () => {
+describe('randomized diffs', () => {
+  it('applying the changes to the old value yields the new one', () => {
     for (const seed of seeds) {
       const [before, after] = pairOf(seed)
       expect(applyChanges(before, changesOf(compare(before, after))), `seed ${seed}`).toEqual(after)
     }
   })
 
-  it('of a value with itself finds nothing', () => {
+  it('finds no changes between equal values', () => {
     for (const seed of seeds) {
       const [before] = pairOf(seed)
       expect(changesOf(compare(before, structuredClone(before))), `seed ${seed}`).toEqual([])
     }
   })
 
-  it('in the other direction finds the same changes turned round', () => {
+  it('swapping the inputs inverts the changes', () => {
     for (const seed of seeds) {
       const [before, after] = pairOf(seed)
       const there = changesOf(compare(before, after)).map(turned).map(describeChange).sort()
@@ -112,7 +112,7 @@ describe('comparison of random objects', () => {
     }
   })
 
-  it('shows each side of the lines exactly as its own print, items of keyed lists in the later order', () => {
+  it('renders each side like printYaml, with keyed lists in the new order', () => {
     for (const seed of seeds) {
       const [before, after] = pairOf(seed)
       const changes = changesOf(compare(before, after))
@@ -149,15 +149,15 @@ function describeChange(change: Change): string {
 const brief = (before: unknown, after: unknown, options = {}): readonly string[] =>
   changesOf(compare(before, after, options)).map(change => `${change.kind} ${formatPath(change.path)}`)
 
-describe('types and absence', () => {
+describe('types and missing fields', () => {
   const cases: readonly [string, unknown, unknown, readonly string[]][] = [
-    ['a number is not its text', { a: 1 }, { a: '1' }, ['changed a']],
+    ['a number differs from a numeric string', { a: 1 }, { a: '1' }, ['changed a']],
     ['the string no is not false', { a: 'no' }, { a: false }, ['changed a']],
     ['null is not absent', { a: null }, {}, ['removed a']],
     ['null is not the empty string', { a: null }, { a: '' }, ['changed a']],
     ['an empty list is not an empty map', { a: [] }, { a: {} }, ['changed a']],
-    ['order of keys does not count', { a: 1, b: 2 }, { b: 2, a: 1 }, []],
-    ['a key called __proto__ is a key', JSON.parse('{"__proto__":1}'), {}, ['removed __proto__']],
+    ['key order is ignored', { a: 1, b: 2 }, { b: 2, a: 1 }, []],
+    ['__proto__ is an ordinary key', JSON.parse('{"__proto__":1}'), {}, ['removed __proto__']],
   ]
   it.each(cases)('%s', (_name, before, after, expected) => {
     expect(brief(before, after)).toEqual(expected)
@@ -165,7 +165,7 @@ describe('types and absence', () => {
 })
 
 describe('lists', () => {
-  it('pairs items by name where no schema tells', () => {
+  it('pairs items by name without a schema', () => {
     const before = {
       containers: [
         { name: 'a', image: '1' },
@@ -199,7 +199,7 @@ describe('lists', () => {
     schemas: { Root: ports, Port: { properties: { protocol: { default: 'TCP' } } } },
   })
 
-  it('takes the default of an absent key field', () => {
+  it('uses the default for an omitted key field', () => {
     const before = {
       ports: [
         { port: 53, name: 'old' },
@@ -221,7 +221,7 @@ describe('lists', () => {
     expect(applyChanges(before, changes, shape)).toEqual(after)
   })
 
-  it('compares sets by value, atomic lists as a whole, merge keys as keys', () => {
+  it('honors set, atomic and merge-key list types', () => {
     expect(brief({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape })).toEqual([
       'removed finalizers[="a"]',
       'added finalizers[="c"]',
@@ -232,7 +232,7 @@ describe('lists', () => {
     ])
   })
 
-  it('compares a list with repeated keys as a whole, and still pairs its rows', () => {
+  it('treats a list with duplicate keys as atomic but still aligns its rows', () => {
     const before = {
       env: [
         { name: 'a', v: 1 },
@@ -252,7 +252,7 @@ describe('lists', () => {
   })
 })
 
-describe('what may be overlooked', () => {
+describe('ignored fields', () => {
   const desired: KubeObject = {
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind: 'ValidatingWebhookConfiguration',
@@ -273,7 +273,7 @@ describe('what may be overlooked', () => {
       },
     ],
   }
-  it('leaves what was really added, by the webhook’s name', () => {
+  it('ignores server fields and defaults, and identifies webhooks by name', () => {
     const options = { defaults: defaultsOfKind(desired.kind) }
     expect(brief(withoutServerFields(desired), withoutServerFields(live), options)).toEqual([
       'added webhooks[name=b.example.com]',

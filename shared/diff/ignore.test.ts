@@ -32,16 +32,19 @@ it.each([
   ['spec.*', { metadata: pod.metadata }],
   ['spec.ports[0]', { ...pod, spec: { ...pod.spec, ports: [2] } }],
   ['spec.ports[=2]', { ...pod, spec: { ...pod.spec, ports: [1] } }],
-])('%s is left out', (path, left) => {
+])('removes %s', (path, left) => {
   expect(withoutIgnored(pod, [path])).toEqual(left)
 })
 
-it.each(['', '   ', 'a..b', 'a[', 'a[b', '["x]', 'a b', `a${'.b'.repeat(600)}`])('%j is no path', text => {
-  expect(parseIgnored(text)).toBeNull()
-  expect(withoutIgnored(pod, [text])).toBe(pod)
-})
+it.each(['', '   ', 'a..b', 'a[', 'a[b', '["x]', 'a b', `a${'.b'.repeat(600)}`])(
+  'rejects invalid path %j',
+  text => {
+    expect(parseIgnored(text)).toBeNull()
+    expect(withoutIgnored(pod, [text])).toBe(pod)
+  },
+)
 
-it('what is not there, or of another form, changes nothing', () => {
+it('leaves the value unchanged if the path does not match', () => {
   for (const path of [
     'spec.missing',
     'metadata.name.x',
@@ -52,7 +55,7 @@ it('what is not there, or of another form, changes nothing', () => {
     expect(withoutIgnored(pod, [path]), path).toEqual(pod)
 })
 
-it('every path that a comparison shows can be left out, and nothing differs then', () => {
+it('accepts every path that a diff reports', () => {
   const of = (to: number) => ({
     ports: [
       { port: 80, to },

@@ -37,7 +37,7 @@ const merge = (base: object, mine: object, theirs: object) => {
 
 it.each([
   [
-    'fields beside each other',
+    'merges sibling fields',
     { labels: { a: '1' } },
     { labels: { a: '1', b: '2' } },
     { labels: { a: '1', c: '3' } },
@@ -45,7 +45,7 @@ it.each([
     [],
   ],
   [
-    'a mapping that both add',
+    'merges a map added by both sides',
     {},
     { labels: { b: '2' } },
     { labels: { c: '3' } },
@@ -53,7 +53,7 @@ it.each([
     [],
   ],
   [
-    'one field, two values',
+    'conflicts on different values for one field',
     { labels: { a: '1' } },
     { labels: { a: '2' } },
     { labels: { a: '3' } },
@@ -61,7 +61,7 @@ it.each([
     ['labels.a'],
   ],
   [
-    'the same change twice',
+    'accepts identical changes',
     { labels: { a: '1' } },
     { labels: { a: '2' } },
     { labels: { a: '2' } },
@@ -69,7 +69,7 @@ it.each([
     [],
   ],
   [
-    'removed here, changed there',
+    'conflicts on a removed and changed field',
     { labels: { a: '1' } },
     { labels: {} },
     { labels: { a: '3' } },
@@ -77,7 +77,7 @@ it.each([
     ['labels.a'],
   ],
   [
-    'an atomic mapping',
+    'conflicts on an atomic map',
     { selector: { a: '1' } },
     { selector: { a: '1', b: '2' } },
     { selector: { a: '1', c: '3' } },
@@ -85,7 +85,7 @@ it.each([
     ['selector'],
   ],
   [
-    'an atomic list',
+    'conflicts on an atomic list',
     { args: ['a'] },
     { args: ['a', 'b'] },
     { args: ['a', 'c'] },
@@ -93,7 +93,7 @@ it.each([
     ['args'],
   ],
   [
-    'a set',
+    'merges a set',
     { finalizers: ['x'] },
     { finalizers: ['x', 'mine'] },
     { finalizers: ['theirs'] },
@@ -101,17 +101,31 @@ it.each([
     [],
   ],
   [
-    'items by key, with the default of a key left out',
+    'merges keyed items with a defaulted key field',
     { ports: [{ port: 80, protocol: 'TCP' }] },
     { ports: [{ port: 80, name: 'web' }] },
     { ports: [{ port: 80, protocol: 'TCP' }, { port: 81 }] },
     { ports: [{ port: 80, name: 'web' }, { port: 81 }] },
     [],
   ],
-  ['a quantity in another spelling', { cpu: '1' }, { cpu: '2' }, { cpu: '1000m' }, { cpu: '2' }, []],
-  ['quantities that are equal', { cpu: '1' }, { cpu: '2000m' }, { cpu: '2' }, { cpu: '2000m' }, []],
-  ['a text made a number', { port: '80' }, { port: 80 }, { port: '80', cpu: 1 }, { port: 80, cpu: 1 }, []],
-  ['a number that may be text', { port: 80 }, { port: '81' }, { port: '80' }, { port: '81' }, []],
+  [
+    'prefers a value change to a quantity notation change',
+    { cpu: '1' },
+    { cpu: '2' },
+    { cpu: '1000m' },
+    { cpu: '2' },
+    [],
+  ],
+  ['accepts equivalent quantities', { cpu: '1' }, { cpu: '2000m' }, { cpu: '2' }, { cpu: '2000m' }, []],
+  [
+    'keeps a change from string to number',
+    { port: '80' },
+    { port: 80 },
+    { port: '80', cpu: 1 },
+    { port: 80, cpu: 1 },
+    [],
+  ],
+  ['compares int-or-string by value', { port: 80 }, { port: '81' }, { port: '80' }, { port: '81' }, []],
 ])('%s', (_name, base, mine, theirs, merged, conflicts) => {
   expect(merge(base, mine, theirs)).toEqual([merged, conflicts])
 })
@@ -146,11 +160,11 @@ function randomObject(random: () => number): Record<string, unknown> {
 }
 
 it.each([
-  ['mine moved them', ['a', 'b'], ['b', 'a'], ['a', 'b'], ['b', 'a']],
-  ['mine moved them and theirs added one', ['a', 'b'], ['b', 'a'], ['a', 'b', 'z'], ['b', 'z', 'a']],
-  ['theirs moved them', ['a', 'b'], ['a', 'b'], ['b', 'a'], ['b', 'a']],
-  ['theirs moved them and mine added one', ['a', 'b'], ['a', 'b', 'z'], ['b', 'a'], ['b', 'z', 'a']],
-])('the order of items is that of who changed it: %s', (_name, base, mine, theirs, order) => {
+  ['local reorder', ['a', 'b'], ['b', 'a'], ['a', 'b'], ['b', 'a']],
+  ['local reorder, remote addition', ['a', 'b'], ['b', 'a'], ['a', 'b', 'z'], ['b', 'z', 'a']],
+  ['remote reorder', ['a', 'b'], ['a', 'b'], ['b', 'a'], ['b', 'a']],
+  ['remote reorder, local addition', ['a', 'b'], ['a', 'b', 'z'], ['b', 'a'], ['b', 'z', 'a']],
+])('uses the item order of the side that reordered: %s', (_name, base, mine, theirs, order) => {
   const of = (names: readonly string[], side: string) => ({
     list: names.map(name => ({ name, side: name === 'a' ? side : '' })),
   })
@@ -158,20 +172,23 @@ it.each([
   expect((merged as { list: readonly { name: string }[] }).list.map(({ name }) => name)).toEqual(order)
 })
 
-it('laws of merging hold for random objects', () => {
+it('satisfies merge invariants for random objects', () => {
   for (let seed = 1; seed <= 600; seed++) {
     const random = drawn(seed)
     const [base, mine, theirs] = [randomObject(random), randomObject(random), randomObject(random)]
     const of = (b: object, m: object, t: object) => mergeThreeWay({ base: b, mine: m, theirs: t, shape })
-    expect(of(base, base, theirs).merged, `seed ${seed}: nothing of mine`).toEqual(theirs)
-    expect(of(base, mine, base), `seed ${seed}: nothing of theirs`).toMatchObject({
+    expect(of(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
+    expect(of(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
       merged: mine,
       conflicts: [],
       taken: [],
     })
-    expect(of(base, mine, mine), `seed ${seed}: the same`).toMatchObject({ merged: mine, conflicts: [] })
+    expect(of(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
+      merged: mine,
+      conflicts: [],
+    })
     const paths = (found: ReturnType<typeof of>) => found.conflicts.map(({ path }) => formatPath(path)).sort()
-    expect(paths(of(base, mine, theirs)), `seed ${seed}: conflicts of both sides`).toEqual(
+    expect(paths(of(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
       paths(of(base, theirs, mine)),
     )
     const again = of(base, of(base, mine, theirs).merged as object, theirs)
@@ -179,7 +196,7 @@ it('laws of merging hold for random objects', () => {
   }
 })
 
-it('what differs, replayed, gives the other object, for random objects', () => {
+it('round-trips random objects through applyChanges', () => {
   for (let seed = 1; seed <= 600; seed++) {
     const random = drawn(seed)
     const [before, after] = [randomObject(random), randomObject(random)]
@@ -190,7 +207,7 @@ it('what differs, replayed, gives the other object, for random objects', () => {
   }
 })
 
-it('another spelling is no change, in merges and comparisons, however far inside it stands', () => {
+it('ignores notation differences at any depth', () => {
   const written = { cpu: 0.7, port: 80, limits: { memory: '1024Mi' } }
   const stored = { cpu: '700m', port: '80', limits: { memory: '1Gi' } }
   expect(merge(written, {}, stored)).toEqual([{}, []])
@@ -203,7 +220,7 @@ it('another spelling is no change, in merges and comparisons, however far inside
 it.each([
   ['mappings', (inner: unknown) => ({ inner })],
   ['lists', (inner: unknown) => [inner]],
-])('20,000 levels of %s are merged', (_what, around) => {
+])('merges %s nested 20,000 levels deep', (_what, around) => {
   const deep = (leaf: number) => Array.from({ length: 20_000 }).reduce(around, leaf)
   const [base, theirs] = [deep(1), deep(3)]
   expect(mergeThreeWay({ base, mine: deep(1), theirs }).merged === theirs).toBe(true)

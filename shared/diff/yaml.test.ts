@@ -104,7 +104,7 @@ const strings = [
 ]
 
 describe('printing', () => {
-  it.each(strings)('keeps %j a string for readers of YAML 1.1 and 1.2', text => {
+  it.each(strings)('round-trips %j as a string in YAML 1.1 and 1.2', text => {
     const value = { [text]: text, list: [text, { [text]: [text] }], nested: { text } }
     const printed = printYaml(value)
     for (const version of ['1.1', '1.2'] as const)
@@ -113,7 +113,7 @@ describe('printing', () => {
       )
   })
 
-  it('puts what identifies an object first and its status last, all else sorted', () => {
+  it('sorts fields with apiVersion, kind and metadata first and status last', () => {
     const printed = printYaml({
       status: {},
       data: { b: 1, a: [] },
@@ -126,13 +126,13 @@ describe('printing', () => {
     )
   })
 
-  it('sets lists at the level of their key, as kubectl does', () => {
+  it('does not indent lists under their key, like kubectl', () => {
     expect(printYaml({ a: [{ name: 'x', ports: [1, [2, 3]] }] })).toBe(
       'a:\n- name: x\n  ports:\n  - 1\n  - - 2\n    - 3\n',
     )
   })
 
-  it('tells for each line which field it belongs to', () => {
+  it('records the field path of each line', () => {
     const lines = yamlLines({ spec: { list: [{ name: 'x', text: 'a\nb\n' }] } })
     const paths = lines.map(line => {
       const steps: (string | number)[] = []

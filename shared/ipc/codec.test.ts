@@ -16,9 +16,9 @@ describe('codec', () => {
   it.each([
     ['text', 'a "quoted" line\n\u2028'],
     ['a 64-bit integer', 9223372036854775807n],
-    ['a long text', '"😀\r\n'.repeat(30_001)],
-    ['no bytes', { bytes: new Uint8Array() }],
-    ['a text that names a tag', 'a key like "$int64" or \\"$bytes\\"'],
+    ['a long string', '"😀\r\n'.repeat(30_001)],
+    ['an empty byte array', { bytes: new Uint8Array() }],
+    ['a string that contains a tag name', 'a key like "$int64" or \\"$bytes\\"'],
     ['bytes', new Uint8Array([0, 255, 128, 10])],
     ['nested tagged values', { list: [1n, { bytes: new Uint8Array([1]) }] }],
     ['an object that looks like a tagged integer', { $int64: '5' }],
@@ -26,12 +26,12 @@ describe('codec', () => {
     ['an object that looks like a literal', { $literal: [['a', 1]] }],
     ['a literal inside a literal', { $literal: [['$literal', { $int64: '1' }]] }],
     ['a key named __proto__', JSON.parse('{"a":{"__proto__":{"polluted":true}}}')],
-  ])('carries %s unchanged', (_name, value) => {
+  ])('round-trips %s', (_name, value) => {
     expect(carry(value)).toEqual(value)
     expect(({} as Record<string, unknown>).polluted).toBeUndefined()
   })
 
-  it('cuts a long message into frames under the limit and joins them again', () => {
+  it('splits a long message into frames and reassembles it', () => {
     const value = { text: 'ü"\\'.repeat(200_000), n: 1n }
     const frames = encode({ type: 'result', id: 7, value })
     expect(frames.length).toBeGreaterThan(5)
@@ -42,16 +42,16 @@ describe('codec', () => {
   })
 
   it.each([
-    ['no JSON', '{'],
+    ['invalid JSON', '{'],
     ['a number', '4'],
     ['null', 'null'],
     ['a part without its predecessors', JSON.stringify({ part: 1, of: 2, message: 1, text: 'x' })],
     ['a part beyond the end', JSON.stringify({ part: 0, of: 0, message: 1, text: 'x' })],
-  ])('refuses %s', (_name, frame) => {
+  ])('rejects %s', (_name, frame) => {
     expect(() => new FrameDecoder().push(frame)).toThrow()
   })
 
-  it('refuses a message over its limit before it is whole', () => {
+  it('rejects an oversized message before it is complete', () => {
     const decoder = new FrameDecoder(100_000)
     const push = (part: number) =>
       decoder.push(JSON.stringify({ part, of: 1000, message: 1, text: 'x'.repeat(maximumFrame) }))

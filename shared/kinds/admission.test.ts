@@ -17,7 +17,7 @@ const object = (fields: object): KubeObject => ({
 })
 const service = { group: '', kind: 'Service', namespace: 'shop', name: 'hook' }
 
-it('a binding names a policy of its own flavour', () => {
+it('resolves a binding to a policy of the matching kind', () => {
   const spec = { policyName: 'p' }
   expect(policyOfBinding(object({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
     'MutatingAdmissionPolicy',
@@ -28,7 +28,7 @@ it('a binding names a policy of its own flavour', () => {
   expect(policyOfBinding(object({ spec: { policyName: 7 } }))).toBeNull()
 })
 
-it('a webhook calls the Service of exactly the namespace and name it gives, on 443 by default', () => {
+it('resolves webhook Services and defaults to port 443', () => {
   const webhooks = [
     { name: 'a', clientConfig: { service: { namespace: 'shop', name: 'hook' } } },
     { name: 'b', clientConfig: { url: 'https://x.test' } },
@@ -41,16 +41,16 @@ it('a webhook calls the Service of exactly the namespace and name it gives, on 4
   ])
 })
 
-describe('a Service', () => {
+describe('Services', () => {
   it.each([
-    ['itself', 'shop', 'hook', true],
-    ['same name, other namespace', 'web', 'hook', false],
-    ['other name', 'shop', 'hook2', false],
+    ['matches the same namespace and name', 'shop', 'hook', true],
+    ['does not match another namespace', 'web', 'hook', false],
+    ['does not match another name', 'shop', 'hook2', false],
   ])('%s', (_name, namespace, name, expected) => {
     expect(isNamed(object({ metadata: { namespace, name } }), service)).toBe(expected)
   })
 
-  it('has the slices of its namespace that carry its name as label', () => {
+  it('finds EndpointSlices by namespace and service-name label', () => {
     const slice = (namespace: string, label: string) =>
       object({ metadata: { name: 's', namespace, labels: { 'kubernetes.io/service-name': label } } })
     const own = slice('shop', 'hook')
@@ -59,7 +59,7 @@ describe('a Service', () => {
     )
   })
 
-  it('has ports with a target, which is the port itself by default', () => {
+  it('defaults targetPort to the port', () => {
     const ports = [{ name: 'https', port: 443, targetPort: 'tls' }, { port: 80 }, null]
     expect(portsOfService(object({ spec: { ports } }))).toEqual([
       { name: 'https', port: 443, targetPort: 'tls' },
@@ -69,7 +69,7 @@ describe('a Service', () => {
   })
 })
 
-it('an endpoint without conditions is ready, and its Pod is the one of targetRef', () => {
+it('treats an endpoint without conditions as ready and reads its Pod from targetRef', () => {
   const endpoints = [
     { addresses: ['10.0.0.1'], targetRef: { kind: 'Pod', name: 'a' } },
     {

@@ -37,7 +37,7 @@ const rolling = (partition: number) =>
 describe('health', () => {
   it.each<[string, KubeObject, string, string | null]>([
     [
-      'a deployment in part',
+      'a partially ready deployment',
       object('Deployment', { spec: { replicas: 3 }, ...status({ readyReplicas: 2, updatedReplicas: 3 }) }),
       '2/3',
       'warning',
@@ -48,9 +48,9 @@ describe('health', () => {
       '0/3',
       'bad',
     ],
-    ['a deployment scaled to nothing', object('Deployment', { spec: { replicas: 0 } }), '0/0', null],
+    ['a deployment scaled to zero', object('Deployment', { spec: { replicas: 0 } }), '0/0', null],
     [
-      'one replica where none is named',
+      'a deployment with the default replica count',
       object('Deployment', status({ readyReplicas: 1, updatedReplicas: 1 })),
       '1/1',
       'good',
@@ -73,7 +73,7 @@ describe('health', () => {
       '2/2, 0 updated',
       'warning',
     ],
-    ['a stateful set whose rollout stands', rolling(0), '3/3, 1 updated', 'warning'],
+    ['a stateful set with a stalled rollout', rolling(0), '3/3, 1 updated', 'warning'],
     ['a stateful set rolled out up to its partition', rolling(2), '3/3', 'good'],
     [
       'a pod without a node',
@@ -88,7 +88,7 @@ describe('health', () => {
       'warning',
     ],
     [
-      'a pod that starts',
+      'a starting pod',
       object(
         'Pod',
         status({
@@ -124,7 +124,7 @@ describe('health', () => {
       'bad',
     ],
     ['an evicted pod', object('Pod', status({ phase: 'Failed', reason: 'Evicted' })), 'Evicted', 'bad'],
-    ['a pod that is done', object('Pod', status({ phase: 'Succeeded' })), 'Completed', 'good'],
+    ['a completed pod', object('Pod', status({ phase: 'Succeeded' })), 'Completed', 'good'],
     [
       'a failed job',
       object(
@@ -144,12 +144,12 @@ describe('health', () => {
       'warning',
     ],
     [
-      'a silent node',
+      'an unresponsive node',
       object('Node', status({ conditions: [{ type: 'Ready', status: 'Unknown' }] })),
       'NotReady',
       'bad',
     ],
-    ['a lost claim', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
+    ['a lost PVC', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
     ['a slice without endpoints', object('EndpointSlice', { endpoints: null }), '0/0 ready', null],
     [
       'any kind by its conditions',
@@ -157,15 +157,20 @@ describe('health', () => {
       'Expired',
       'bad',
     ],
-    ['a kind that says nothing', object('Thing', {}), '', null],
+    ['a kind without a status', object('Thing', {}), '', null],
     [
-      'whatever is Terminating',
+      'a terminating object',
       object('Pod', status({ phase: 'Running' }), { deletionTimestamp: '2026-01-01T00:00:00Z' }),
       'Terminating',
       'warning',
     ],
-    ['odd shapes', object('Pod', { status: { phase: 3, containerStatuses: 'x' } }), 'Unknown', 'unknown'],
-  ])('of %s', (_name, subject, state, meaning) => {
+    [
+      'a malformed status',
+      object('Pod', { status: { phase: 3, containerStatuses: 'x' } }),
+      'Unknown',
+      'unknown',
+    ],
+  ])('evaluates %s', (_name, subject, state, meaning) => {
     const health = healthOf(subject)
     expect([healthLabel(health), healthMeaning(health.state)]).toEqual([state, meaning])
   })
@@ -207,7 +212,7 @@ it.each([
   expect(rowHealthOf(pod, { deleting: false }, column => cells[column] ?? '')?.state).toBe(state)
 })
 
-it('does not judge a Deployment row without its object', () => {
+it('reports no health for a Deployment row without its object', () => {
   expect(
     rowHealthOf(kindInfo({ group: 'apps', kind: 'Deployment' }), { deleting: false }, () => '3/3'),
   ).toBeUndefined()
@@ -222,6 +227,6 @@ it.each([
   ['Unknown', 'unknown'],
   ['ClusterIP', null],
   ['constructor', null],
-])('the status word %s of an unchecked kind is %s', (word, meaning) => {
+])('classifies status %s of a kind without health rules as %s', (word, meaning) => {
   expect(statusWordMeaning(word)).toBe(meaning)
 })

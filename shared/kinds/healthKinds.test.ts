@@ -131,7 +131,7 @@ it.each<[status: unknown, expected: string, fields?: object]>([
   [{ readyReplicas: 0 }, 'degraded 0/3', { spec: { replicas: 3 } }],
   [{ readyReplicas: 0 }, 'null 0/0', { spec: { replicas: 0 } }],
   [{ zones: [conditions('Accepted=True'), conditions('Accepted=False:NoRoom')] }, 'degraded NoRoom'],
-])('an unseen kind with status %j is %s', (status, expected, fields = {}) =>
+])('an unknown kind with status %j is %s', (status, expected, fields = {}) =>
   check('unseen.example.com/Thing', status, expected, fields),
 )
 
@@ -195,7 +195,7 @@ describe('the explanation', () => {
   })
 })
 
-it('knows which kinds can have a health', () => {
+it('reports which kinds have health rules', () => {
   const names = ['Secret', 'ConfigMap', 'Event', 'Pod', 'Service']
   expect(names.filter(kind => canHaveHealth({ group: '', kind }))).toEqual(['Pod', 'Service'])
   expect(canHaveHealth({ group: 'example.com', kind: 'Secret' })).toBe(true)
@@ -248,14 +248,15 @@ it('never throws on malformed objects', () => {
       [pick(['metadata', 'kind', 'apiVersion', 'a', 'b', 'c'])]: value(2),
     }
     const { reason, ready } = healthOf(object(pick(types), fields))
-    if (typeof reason !== 'string' || typeof ready !== 'string') expect.fail(`Run ${run} gave no text.`)
+    if (typeof reason !== 'string' || typeof ready !== 'string')
+      expect.fail(`Run ${run} returned a non-string field.`)
   }
 }, 30_000)
 
 it.each([
   ['Initialized', 'unknown'],
   ['Ready', 'healthy'],
-])('judges an unrecognized phase beside %s=True as %s', (type, state) => {
+])('reports an unrecognized phase with %s=True as %s', (type, state) => {
   const status = { phase: 'Unbound', conditions: [{ type, status: 'True' }] }
   expect(
     healthOf({ apiVersion: 'example.com/v1', kind: 'Disk', metadata: { name: 'a' }, status }).state,

@@ -12,7 +12,7 @@ const spec = {
   ],
 }
 
-it('ports are those of containers and sidecars, whatever else stands there', () => {
+it('lists container and sidecar ports, skipping malformed entries', () => {
   expect(podPorts(spec)).toEqual([
     { number: 80, name: 'http', protocol: 'TCP', container: 'main' },
     { number: 53, name: 'dns', protocol: 'UDP', container: 'mesh' },
@@ -25,7 +25,7 @@ it.each([
   ['9229', 9229],
   ['dns', null],
   ['other', null],
-])('port %s of the pod is %s', (asked, expected) => expect(portOfPod(spec, asked)).toBe(expected))
+])('resolves pod port %s to %s', (asked, expected) => expect(portOfPod(spec, asked)).toBe(expected))
 
 it.each([
   ['1', true],
@@ -35,4 +35,4 @@ it.each([
   ['http', false],
   ['1e3', false],
   ['', false],
-])('“%s” is a number of a port: %s', (text, expected) => expect(isPortNumber(text)).toBe(expected))
+])('isPortNumber(%s) is %s', (text, expected) => expect(isPortNumber(text)).toBe(expected))

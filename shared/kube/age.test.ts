@@ -7,7 +7,7 @@ const h = 60 * m
 const d = 24 * h
 
 // Pairs from k8s.io/apimachinery/pkg/util/duration/duration_test.go.
-describe('ages as kubectl writes them', () => {
+describe('kubectl age format', () => {
   test.each([
     [-5 * s, '<invalid>'],
     [-1 * s, '0s'],
@@ -29,7 +29,7 @@ describe('ages as kubectl writes them', () => {
     [730 * d, '2y'],
     [765 * d, '2y35d'],
     [8 * 365 * d + 364 * d, '8y'],
-  ])('%i ms is %s', (milliseconds, text) => {
+  ])('formats %i ms as %s', (milliseconds, text) => {
     expect(formatAge(milliseconds)).toBe(text)
   })
 
@@ -44,11 +44,11 @@ describe('ages as kubectl writes them', () => {
     ['5', null],
     ['5m3', null],
     ['3d5y', null],
-  ])('%j is read as %s ms', (text, milliseconds) => {
+  ])('parses %j as %s ms', (text, milliseconds) => {
     expect(parseAge(text)).toBe(milliseconds)
   })
 
-  test('what was written is read again', () => {
+  test('round-trips formatted ages', () => {
     for (let age = 0; age < 3000 * d; age = age * 1.07 + 997) {
       const text = formatAge(age)
       expect(formatAge(parseAge(text) ?? Number.NaN)).toBe(text)
@@ -62,7 +62,7 @@ describe('ages as kubectl writes them', () => {
     ['0', null],
     ['long ago', null],
     ['x (ago)', null],
-  ])('%j splits at its age', (text, parts) => {
+  ])('extracts the age from %j', (text, parts) => {
     expect(parseAgo(text)).toEqual(parts)
   })
 })

@@ -54,22 +54,18 @@ const managers = (...path: (string | number)[]) =>
 describe('ownership', () => {
   it.each([
     ['a label', ['metadata', 'labels', 'a/b'], ['kubectl']],
-    ['a label nobody claims', ['metadata', 'labels', 'free'], []],
-    ['an item of a set by its value', ['metadata', 'finalizers', 0], ['kubectl']],
-    ['an item of a set nobody claims', ['metadata', 'finalizers', 1], []],
-    [
-      'a field of an item by the item’s key, wherever it stands',
-      ['spec', 'ports', 1, 'name'],
-      ['kubectl', 'scaler'],
-    ],
-    ['an item that no key names', ['spec', 'ports', 0, 'port'], []],
-    ['everything below an atomic list', ['spec', 'rules', 0, 'verbs', 0], ['kubectl']],
-    ['a path that is not there', ['spec', 'nothing', 3], []],
-  ] as const)('knows who owns %s', (_name, path, expected) => {
+    ['an unowned label', ['metadata', 'labels', 'free'], []],
+    ['a set item', ['metadata', 'finalizers', 0], ['kubectl']],
+    ['an unowned set item', ['metadata', 'finalizers', 1], []],
+    ['a field of a keyed list item', ['spec', 'ports', 1, 'name'], ['kubectl', 'scaler']],
+    ['an unowned list item', ['spec', 'ports', 0, 'port'], []],
+    ['a field inside an atomic list', ['spec', 'rules', 0, 'verbs', 0], ['kubectl']],
+    ['a nonexistent path', ['spec', 'nothing', 3], []],
+  ] as const)('finds the owners of %s', (_name, path, expected) => {
     expect(managers(...path)).toEqual(expected)
   })
 
-  it('tells operation, subresource and time, and null for a time that is none', () => {
+  it('reports the operation and subresource, and null for an invalid time', () => {
     const [, scaler] = ownersAt(readOwnership(object), ['spec', 'ports', 1, 'name'])
     expect(scaler).toEqual({
       manager: 'scaler',
@@ -92,7 +88,7 @@ describe('ownership', () => {
     null,
     'x',
     [null, 3, { fieldsV1: 7 }, { fieldsV1: { 'k:{bad': {}, 'v:': {}, 'i:x': {}, x: {} } }],
-  ])('survives managedFields of %j', managedFields => {
+  ])('tolerates malformed managedFields: %j', managedFields => {
     const odd = { ...object, metadata: { name: 'x', managedFields } } as unknown as KubeObject
     expect(ownersAt(readOwnership(odd), ['spec', 'ports', 0])).toEqual([])
     expect(readOwnedFields(odd).flatMap(fields => fields.paths)).toEqual([])

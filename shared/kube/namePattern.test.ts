@@ -9,7 +9,9 @@ it.each([
   ['a.b', 'axb', false],
   ['arn:aws:*/shop', 'arn:aws:eks:eu:1:cluster/shop', true],
   ['*', '', true],
-])('%s and %s: %s', (pattern, name, expected) => expect(matchesName(pattern, name)).toBe(expected))
+])('pattern %s matches %s: %s', (pattern, name, expected) =>
+  expect(matchesName(pattern, name)).toBe(expected),
+)
 
 it.each([
   [' prod-* ', 'prod-eu', true],

@@ -33,7 +33,7 @@ describe('label selectors', () => {
     ['app>1', false],
     ['in=x', true],
     ['in in (x)', true],
-  ])('%j on the sample labels is %s', (text, expected) => {
+  ])('%j matches the sample labels: %s', (text, expected) => {
     const parsed = parseLabelSelector(text)
     if (!parsed.ok) throw new Error(parsed.problem.message)
     expect(matchesLabels(parsed.selector, labels)).toBe(expected)
@@ -52,17 +52,17 @@ describe('label selectors', () => {
     ['Example.com/size', 0],
     ['a/b/c', 0],
     ['app=web,!', 9],
-  ])('%j is refused at %i', (text, at) => {
+  ])('rejects %j at offset %i', (text, at) => {
     const parsed = parseLabelSelector(text)
     expect(parsed.ok ? 'accepted' : parsed.problem.at).toBe(at)
   })
 
-  test('labels named like members of Object.prototype are ordinary', () => {
+  test('does not treat Object.prototype members as labels', () => {
     const parsed = parseLabelSelector('constructor')
     expect(parsed.ok && matchesLabels(parsed.selector, {})).toBe(false)
   })
 
-  test('an object selector means the same requirements', () => {
+  test('converts matchLabels and matchExpressions', () => {
     const parsed = labelSelectorOf({
       matchLabels: { app: 'web' },
       matchExpressions: [
@@ -89,7 +89,7 @@ describe('field selectors', () => {
     ['metadata.name=a\\,b,status.phase=Running', true],
     ['spec.nodeName=', true],
     [',status.phase=Running,', true],
-  ])('%j on the sample fields is %s', (text, expected) => {
+  ])('%j matches the sample fields: %s', (text, expected) => {
     const parsed = parseFieldSelector(text)
     if (!parsed.ok) throw new Error(parsed.problem.message)
     expect(matchesFields(parsed.selector, field => values.get(field) ?? '')).toBe(expected)
@@ -101,7 +101,7 @@ describe('field selectors', () => {
     ['a=b=c', 3],
     ['a=b\\', 3],
     ['a=b\\c', 3],
-  ])('%j is refused at %i', (text, at) => {
+  ])('rejects %j at offset %i', (text, at) => {
     const parsed = parseFieldSelector(text)
     expect(parsed.ok ? 'accepted' : parsed.problem.at).toBe(at)
   })

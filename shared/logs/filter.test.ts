@@ -20,7 +20,7 @@ const meets = (filter: Partial<LogFilter>, line: string) => {
   return (meetsText?.(line) ?? true) && (meetsFields?.(line) ?? true)
 }
 
-describe('a text', () => {
+describe('text filters', () => {
   it.each<[Partial<LogFilter>, string, boolean]>([
     [{ text: 'ERR' }, 'an error', true],
     [{ text: 'ERR', isCaseSensitive: true }, 'an error', false],
@@ -31,7 +31,7 @@ describe('a text', () => {
     [{ text: 'x', isInverted: true }, 'abc', true],
     [{ text: 'B', isInverted: true }, 'abc', false],
     [{ text: 'ü' }, 'ÜBER', true],
-  ])('%j meets %s: %s', (filter, line, expected) => expect(meets(filter, line)).toBe(expected))
+  ])('%j matches %s: %s', (filter, line, expected) => expect(meets(filter, line)).toBe(expected))
 
   it.each([
     ['a(b', 'missing closing ), opened at character 2'],
@@ -39,7 +39,7 @@ describe('a text', () => {
     ['x[z-a]', 'at character 3 (z-a)'],
     ['a**', 'at character'],
     ['(?=x)', 'at character'],
-  ])('the pattern %s is refused with its place', (text, words) => {
+  ])('rejects the pattern %s with the error position', (text, words) => {
     expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(AppError)
     expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(words)
   })
@@ -50,11 +50,11 @@ describe('a text', () => {
   })
 })
 
-describe('members of JSON lines', () => {
+describe('JSON fields', () => {
   const line =
     '{"msg":"x","http":{"status":500,"path":"/Cart"},"a.b":1,"list":[1,{"c":2}],"none":null,"deep":{"er":{}}}'
 
-  it('are flat, with dots', () => {
+  it('flattens nested keys with dots', () => {
     expect(jsonFields(line)).toEqual({
       msg: 'x',
       'http.status': '500',
@@ -66,11 +66,11 @@ describe('members of JSON lines', () => {
     })
   })
 
-  it.each(['no json', '[1]', '{"a":1', '"a"', '{}x', ''])('%j has none', text =>
+  it.each(['no json', '[1]', '{"a":1', '"a"', '{}x', ''])('returns null for %j', text =>
     expect(jsonFields(text)).toBeNull(),
   )
 
-  it('keep the digits of long numbers, and are bounded', () => {
+  it('preserves large integers and enforces size limits', () => {
     expect(jsonFields('{"id":12345678901234567890}')).toEqual({
       id: process.versions.node.startsWith('20.') ? '12345678901234567000' : '12345678901234567890',
     })
@@ -79,11 +79,11 @@ describe('members of JSON lines', () => {
     expect(jsonFields(JSON.stringify({ a: 'x'.repeat(100_000) }))?.a).toHaveLength(2001)
   })
 
-  it('named __proto__ are members like others', () => {
+  it('treats __proto__ as an ordinary key', () => {
     expect(Object.entries(jsonFields('{"__proto__":"x"}') ?? {})).toEqual([['__proto__', 'x']])
   })
 
-  it('nested deeper than can be followed stay text or go', () => {
+  it('stops flattening at the depth limit', () => {
     expect(jsonFields(`{"a":${'['.repeat(100_000)}${']'.repeat(100_000)}}`)).toBeDefined()
     expect(jsonFields(`${'{"a":'.repeat(20)}1${'}'.repeat(20)}`)).toEqual({
       'a.a.a.a.a': `${'{"a":'.repeat(15)}1${'}'.repeat(15)}`,
@@ -105,7 +105,7 @@ describe('members of JSON lines', () => {
   })
 })
 
-it('lines around are those before and after each that is met, once', () => {
+it('emits context lines around each match without duplicates', () => {
   const shown = (around: number, met: readonly number[]) => {
     const context = new ContextLines(around)
     const lines: number[] = []

@@ -36,7 +36,7 @@ it.each([
   ['', null],
 ])('%s is %s', (text, level) => expect(levelOf(text)).toBe(level))
 
-it('what is looked at is bounded, however long the line', () => {
+it('scans only a bounded prefix of the line', () => {
   const begin = `{"a":"${'x'.repeat(20_000)}"`
   expect(levelOf(`${begin},"level":"error"}`)).toBeNull()
   expect(levelOf(`${' '.repeat(500)}level=error`)).toBeNull()

@@ -121,8 +121,8 @@ const others = [
   ['no', { b: { c: 'd' } }],
 ]
 
-describe.skipIf(!isThere)('objects of public projects', () => {
-  it('a value on one line changed: the text differs in that line alone, in both kinds of line ends', () => {
+describe.skipIf(!isThere)('open-source manifest corpus', () => {
+  it('editing a single-line value changes only that line, with LF or CRLF', () => {
     const random = seeded(1)
     const pick = <T>(list: readonly T[]): T | undefined => list[Math.floor(random() * list.length)]
     let count = 0
@@ -150,7 +150,7 @@ describe.skipIf(!isThere)('objects of public projects', () => {
     expect(count).toBeGreaterThan(250)
   })
 
-  it('any field set, removed, added, renamed or moved gives a text that is read as wanted', () => {
+  it('round-trips random sets, removals, additions, renames and reorders', () => {
     const random = seeded(Number(process.env.GATEHOUSE_SEED ?? 2))
     const pick = <T>(list: readonly T[]): T => list[Math.floor(random() * list.length)] as T
     let count = 0
@@ -177,7 +177,7 @@ describe.skipIf(!isThere)('objects of public projects', () => {
     expect(count).toBeGreaterThan(250)
   })
 
-  it('nothing changed gives no edits, and every text survives its encoding', () => {
+  it('emits no edits for unchanged values and round-trips every encoding', () => {
     for (const { name, text } of usual) {
       for (const { index, value } of parseManifest(text).documents)
         if (value !== undefined && value !== null) expect(editsFor(text, index, value), name).toEqual([])
@@ -189,7 +189,7 @@ describe.skipIf(!isThere)('objects of public projects', () => {
     }
   })
 
-  it('a definition of 1.4 MB is read, checked and changed within two seconds of a free machine', () => {
+  it('parses and edits a 1.4 MB CRD', () => {
     const file = files.find(({ name }) => name.endsWith('crd-applicationsets-huge.yaml'))
     const text = file?.text ?? ''
     const began = performance.now()

@@ -94,28 +94,28 @@ it.each([
   expect(changed(text, set(path, to))).toBe(expected)
 })
 
-it('a number of 64 bits keeps all its digits', () => {
+it('preserves all digits of a 64-bit integer', () => {
   expect(changed('a: 1\n', set('a', 12345678901234567890n))).toBe('a: 12345678901234567890\n')
 })
 
-it('items in another order take their comments along', () => {
+it('moves comments with reordered items', () => {
   const text = 'x:\n- name: a # first\n# of b\n- name: b\n  v: 1\n'
   expect(changed(text, (value: Changed) => void (value.x as unknown[]).reverse())).toBe(
     'x:\n# of b\n- name: b\n  v: 1\n- name: a # first\n',
   )
 })
 
-it('an empty document takes an object, and a second one is left alone', () => {
+it('fills an empty document and leaves other documents unchanged', () => {
   expect(changed('', () => ({ a: 1 }))).toBe('a: 1\n')
   const text = '# first\na: 1\n---\n# second\nb: no\n'
   expect(applyEdits(text, editsFor(text, 1, { b: true }))).toBe('# first\na: 1\n---\n# second\nb: true\n')
 })
 
-it('a text that cannot be read takes no change, and says so', () => {
+it('throws on invalid YAML', () => {
   expect(() => editsFor('a: [\n', 0, { a: 1 })).toThrow(/not valid YAML/)
 })
 
-it('edits go from the end to the start and touch each place once', () => {
+it('returns minimal edits in descending order', () => {
   const text = 'a: 1\nb: 2\nc: 3\n'
   const edits = editsFor(text, 0, { a: 2, b: 2, c: 4 })
   expect(edits).toEqual([

@@ -49,7 +49,7 @@ it.each([
   ['50,000 documents', '---\n'.repeat(manifestLimits.documents + 1)],
   ['16,000,000 characters', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(200)}]`],
   ['400 levels', `a: &a ${nested('')}\nb: ${nested('*a')}`],
-])('refuses more than %s', (limit, text) => {
+])('rejects more than %s', (limit, text) => {
   expect(readObjects(text)).toMatchObject({ ok: false, message: expect.stringContaining(limit) })
 })
 

@@ -43,7 +43,7 @@ it.each([
   ['a: |\r\n  x\r\n  y\r\n', '{"a":"x\\ny\\n"}'],
   ['.hidden: ""\n"": x', '{".hidden":"","":"x"}'],
   ['__proto__: {a: 1}\nconstructor: 1', '{"__proto__":{"a":1},"constructor":1}'],
-])('%j is %s, as the API server reads it', (text, json) => {
+])('parses %j as %s, like the API server', (text, json) => {
   expect(told(`${text}\n`).filter(({ severity }) => severity === 'error')).toEqual([])
   expect(JSON.stringify(sorted(firstValue(`${text}\n`)))).toBe(
     JSON.stringify(sorted(JSON.parse(json, keepDigits))),
@@ -122,7 +122,7 @@ it.each([
   )
 })
 
-it('a label without a value is an empty text, and its siblings stay', () => {
+it('reads a null label as an empty string and keeps the other labels', () => {
   const text = `${head}  labels:\n    a: x\n    b:\n    node-role.kubernetes.io/worker: ""\n`
   expect(parseManifest(text).documents[0]?.object?.metadata.labels).toEqual({
     a: 'x',
@@ -149,15 +149,15 @@ it.each([
       ...Array.from({ length: 2000 }, (_, at) => `a${at + 1}: &a${at + 1} {<<: *a${at}, k${at}: 1}`),
     ].join('\n'),
   ],
-  ['nesting that no stack holds', `a: ${'['.repeat(100_000)}`],
-  ['nesting in blocks', Array.from({ length: 5000 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
-])('%s is refused, and in a moment', (_what, text) => {
+  ['deep flow nesting', `a: ${'['.repeat(100_000)}`],
+  ['deep block nesting', Array.from({ length: 5000 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
+])('rejects %s', (_what, text) => {
   const { documents, problems } = parseManifest(text)
   expect(problems.some(({ severity }) => severity === 'error')).toBe(true)
   expect(documents[0]?.object ?? null).toBeNull()
 })
 
-it('documents of a stream: empty ones and null are passed over, Lists are opened', () => {
+it('skips empty and null documents and expands Lists', () => {
   const item = (name: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`
   const text = `# first\n---\n---\nnull\n---\n${head}---\napiVersion: v1\nkind: List\nitems: [${item('b')}, ${item('c')}]\n`
   const { documents, problems } = parseManifest(text)
@@ -173,36 +173,36 @@ it('documents of a stream: empty ones and null are passed over, Lists are opened
 })
 
 it.each([
-  ['UTF-8 with a mark', [0xef, 0xbb, 0xbf, 0x61, 0x3a, 0x20, 0x31]],
-  ['UTF-16 LE with a mark', [0xff, 0xfe, 0x61, 0, 0x3a, 0, 0x20, 0, 0x31, 0]],
-  ['UTF-16 BE with a mark', [0xfe, 0xff, 0, 0x61, 0, 0x3a, 0, 0x20, 0, 0x31]],
-  ['UTF-16 LE without', [0x61, 0, 0x3a, 0, 0x20, 0, 0x31, 0]],
-])('%s is read, and written in the same form', (_name, bytes) => {
+  ['UTF-8 with a BOM', [0xef, 0xbb, 0xbf, 0x61, 0x3a, 0x20, 0x31]],
+  ['UTF-16 LE with a BOM', [0xff, 0xfe, 0x61, 0, 0x3a, 0, 0x20, 0, 0x31, 0]],
+  ['UTF-16 BE with a BOM', [0xfe, 0xff, 0, 0x61, 0, 0x3a, 0, 0x20, 0, 0x31]],
+  ['UTF-16 LE without a BOM', [0x61, 0, 0x3a, 0, 0x20, 0, 0x31, 0]],
+])('round-trips %s', (_name, bytes) => {
   const { text, encoding } = decodeText(Uint8Array.from(bytes))
   expect(text).toBe('a: 1')
   expect([...encodeText(text, encoding)]).toEqual(bytes)
 })
 
-it('what is typed twice a line apart is told once for each, and never without bound', () => {
+it('caps the number of reported problems', () => {
   const text = Array.from({ length: 5000 }, (_, at) => `k${at}: yes`).join('\n')
   expect(parseManifest(text).problems.length).toBeLessThan(500)
 })
 
-it('items of a list of one kind are of that kind, and every object has metadata', () => {
+it('fills in the kind and metadata of typed list items', () => {
   const { documents } = parseManifest('{apiVersion: v1, kind: PodList, items: [{}]}')
   expect(expandLists(documents).map(({ object }) => object)).toEqual([
     { apiVersion: 'v1', kind: 'Pod', metadata: {} },
   ])
 })
 
-it('a text that is printed is read as that text, however much it looks like a number', () => {
+it('round-trips strings that look like numbers', () => {
   const letters = ['', ...'01_-+.ex']
   const pairs = letters.flatMap(one => letters.map(other => one + other))
   const texts = ['7'.repeat(64), ...new Set(pairs.flatMap(one => pairs.map(other => one + other)))]
   expect(parseManifest(printYaml({ texts })).documents[0]?.value).toEqual({ texts })
 })
 
-it('replacing the tabs that indent leaves those that are text', () => {
+it('the tab fix replaces indentation but preserves tabs in content', () => {
   const text = 'make: |\n  all:\n  \techo\nb:\n\tc: 1\n\td: 2\n'
   const edits = parseManifest(text).problems[0]?.fix?.edits ?? []
   expect(applyEdits(text, edits)).toBe('make: |\n  all:\n  \techo\nb:\n  c: 1\n  d: 2\n')

@@ -40,7 +40,7 @@ it.each([
   '  replicas: 3\n  policy: Never\n  port: 80\n  cpu: 1\n  isOn: yes\n  list: [{name: b}]\n  labels: {a: b}\n',
   '  port: http\n  cpu: 100m\n  free: {x: {y: 1}}\n  data: aGk=\n',
   '  replicas: ~\n  list:\n',
-])('%j is taken', spec => expect(problemsOf(spec)).toEqual([]))
+])('accepts %j', spec => expect(problemsOf(spec)).toEqual([]))
 
 it.each([
   ['  replicas: three\n', 5, 13, 'error', 'replicas must be an integer, not the string three.'],
@@ -61,18 +61,18 @@ it.each([
   ['  labels: [a]\n', 5, 11, 'error', 'labels must be a mapping, not a list.'],
   ['  port: 1.5\n', 5, 9, 'error', 'port must be an integer or a string, not the number 1.5.'],
   ['  data: "?"\n', 5, 9, 'error', 'data must be base64-encoded.'],
-])('%j: line %i, column %i', (spec, line, column, severity, message) => {
+])('reports %j at line %i, column %i', (spec, line, column, severity, message) => {
   expect(problemsOf(spec)).toEqual([expect.objectContaining({ line, column, severity, message })])
 })
 
-it('a near name and a wrong choice can be mended', () => {
+it('offers fixes for misspelled fields and enum values', () => {
   const [unknown] = problemsOf('  replica: 1\n')
   expect(unknown?.fix?.edits.map(({ insert }) => insert)).toEqual(['replicas'])
   const [choice] = problemsOf('  policy: always\n')
   expect(choice?.fix?.edits.map(({ insert }) => insert)).toEqual(['Always'])
 })
 
-it('what is missing is no problem in a text that is applied to what has it, or is a patch of it', () => {
+it('skips required fields in a partial document', () => {
   const text = 'apiVersion: a/v1\nkind: Thing\nspec:\n  list: [{}]\n  replica: 1\n'
   expect(schemaProblems(text, 0, schema, { isPartial: true }).map(({ message }) => message)).toEqual([
     'Unknown field replica. Did you mean replicas?',

@@ -19,7 +19,7 @@ const object = {
   },
 }
 
-test('without columns there are Name and Age', () => {
+test('defaults to Name and Age columns', () => {
   const printer = defaultPrinter()
   expect(printer.columns.map(column => column.name)).toEqual(['Name', 'Age'])
   expect(printer.cells(object)).toEqual(['nightly', '2026-01-02T03:04:05Z'])
@@ -39,7 +39,7 @@ test('printer columns convert as the API server does', () => {
   expect(printer.columns.at(4)).toEqual({ name: 'Ready', type: 'string', description: '', priority: 1 })
 })
 
-test('objects of odd shape print as empty cells', () => {
+test('prints empty cells for a malformed object', () => {
   const odd = { apiVersion: 'v1', kind: 'X', metadata: null } as never
   expect(defaultPrinter().cells(odd)).toEqual([null, null])
 })
@@ -64,12 +64,12 @@ describe('paths', () => {
     expect(findFirst(path!, object)).toBe(value)
   })
 
-  test('gives up on a path whose matches multiply', () => {
+  test('aborts a path with exponentially many matches', () => {
     const nested = JSON.parse(`${'['.repeat(40)}1${']'.repeat(40)}`)
     expect(findFirst(parseJsonPath('[0,0,0,0]'.repeat(40))!, nested)).toBeUndefined()
   })
 
-  test.each(['.spec[', '.a[?(x)]', '.a[1:2:0]', '.a....b', '.a]'])('%s is refused', text => {
+  test.each(['.spec[', '.a[?(x)]', '.a[1:2:0]', '.a....b', '.a]'])('rejects %s', text => {
     expect(parseJsonPath(text)).toBeNull()
   })
 })

@@ -88,7 +88,7 @@ it('finds the nearest grants of a forbidden request, and a minimal grant that al
   ).toEqual([true, false, false])
 })
 
-it('flags missing roles and accounts only where they are known to be missing, anonymous grants and malformed rules', () => {
+it('flags malformed rules, anonymous grants, and roles and accounts known to be missing', () => {
   const model = new AccessModel([
     role('open', { rules: [{ verbs: 'get' }] }),
     binding('open', '', { kind: 'User', name: 'system:anonymous' }),

@@ -12,6 +12,6 @@ test.each([
   [8_250_000, '8.3 MB'],
   [1e9, '1 GB'],
   [5e15, '5,000 TB'],
-])('%d bytes are %s', (bytes, text) => {
+])('formats %d bytes as %s', (bytes, text) => {
   expect(bytesText(bytes)).toBe(text)
 })

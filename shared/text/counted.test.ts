@@ -7,6 +7,6 @@ test.each([
   [2, 'policy', 'policies', '2 policies'],
   [1, 'row', undefined, '1 row'],
   [1204, 'row', undefined, '1,204 rows'],
-])('%i of %s is told as one or as several', (count, singular, plural, text) => {
+])('pluralizes %i %s', (count, singular, plural, text) => {
   expect(counted(count, singular, plural)).toBe(text)
 })

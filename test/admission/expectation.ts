@@ -96,7 +96,7 @@ function callDifferences(
 ): readonly string[] {
   const names = expected.map(call => (typeof call === 'string' ? call : String(call.hook)))
   const called = seen.map(({ hook }) => hook)
-  if (names.join() !== called.join()) return [`called were [${called}], not [${names}]`]
+  if (names.join() !== called.join()) return [`called [${called}], not [${names}]`]
   return expected.flatMap((call, at) => {
     if (typeof call === 'string') return []
     const { hook, ...parts } = call

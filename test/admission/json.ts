@@ -29,15 +29,15 @@ export function merged(base: unknown, patch: unknown): unknown {
  */
 export function missing(wanted: unknown, actual: unknown, path = ''): readonly string[] {
   if (wanted === '<absent>')
-    return actual === undefined ? [] : [`${path}: ${JSON.stringify(actual)} is there`]
-  if (wanted === '<present>') return actual === undefined ? [`${path}: nothing is there`] : []
+    return actual === undefined ? [] : [`${path}: ${JSON.stringify(actual)} should be absent`]
+  if (wanted === '<present>') return actual === undefined ? [`${path}: should be present`] : []
   if (Array.isArray(wanted)) {
     if (!Array.isArray(actual) || actual.length !== wanted.length)
       return [`${path}: ${JSON.stringify(actual)} is no list of ${wanted.length}`]
     return wanted.flatMap((item, at) => missing(item, actual[at], `${path}[${at}]`))
   }
   if (isFields(wanted)) {
-    if (!isFields(actual)) return [`${path}: ${JSON.stringify(actual)} is no object`]
+    if (!isFields(actual)) return [`${path}: ${JSON.stringify(actual)} is not an object`]
     return Object.entries(wanted).flatMap(([key, value]) => missing(value, actual[key], `${path}.${key}`))
   }
   return wanted === actual ? [] : [`${path}: ${JSON.stringify(actual)}, not ${JSON.stringify(wanted)}`]

@@ -62,7 +62,7 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
   const isTraced = (view: TraceView) => view.state === 'traced'
   const stream = client.open('admission.trace', { context, question: question(1) })
   const first = await stream.until(isTraced, patience)
-  if (first.state !== 'traced') throw new Error('there is no trace')
+  if (first.state !== 'traced') throw new Error('expected a trace')
   report('trace.matched.webhooks', first.matched.webhooks, 'webhooks')
   report('trace.matched.policies', first.matched.policies, 'policies')
   await app.watchLoop()

@@ -54,7 +54,7 @@ function record(): void {
         const end = performance.now() + 120_000
         const look = (now: number): void => {
           if (claim()) afterPaint(() => resolve(performance.now()))
-          else if (now > end) reject(new Error('it was not painted within two minutes'))
+          else if (now > end) reject(new Error('timed out after two minutes waiting for paint'))
           else requestAnimationFrame(look)
         }
         requestAnimationFrame(look)

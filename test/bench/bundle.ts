@@ -9,7 +9,7 @@ const renderer = join(import.meta.dirname, '../../dist/renderer')
 export async function benchBundle(): Promise<void> {
   const page = await readFile(join(renderer, 'index.html'), 'utf8')
   const named = [...page.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css))"/g)].map(match => match[1] ?? '')
-  if (named.length === 0) throw new Error('the page names no script')
+  if (named.length === 0) throw new Error('index.html references no scripts')
   let first = 0
   for (const file of named) first += gzipSync(await readFile(join(renderer, file)), { level: 9 }).length
   let all = 0

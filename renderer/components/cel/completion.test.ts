@@ -43,7 +43,7 @@ const sources: CompletionSources = {
 const labels = (text: string, own = sources) =>
   suggestionsFor(text, own)?.options.map(({ label }) => label) ?? null
 
-describe('what is suggested', () => {
+describe('CEL completion', () => {
   it.each([
     ['', ['object', 'request', 'authorizer', 'has', 'quantity']],
     ['obj', ['object']],
@@ -65,16 +65,20 @@ describe('what is suggested', () => {
     ['object.spec.replicas <= params.spec.', ['most']],
     ['oldObject.spec.', ['containers']],
     ['1 < 2 && ', ['object']],
-  ])('after %j are %j', (text, expected) => expect(labels(text)).toEqual(expect.arrayContaining(expected)))
+  ])('after %j, suggests %j', (text, expected) =>
+    expect(labels(text)).toEqual(expect.arrayContaining(expected)),
+  )
 
   it.each([
     ['object.metadata.name.', 'all'],
     ['object.spec.containers.all(c, true) && ', 'c'],
     ['request.', 'startsWith'],
     ['params.', 'metadata'],
-  ])('after %j is not %s', (text, label) => expect(labels(text)).not.toContain(label))
+  ])('after %j, does not suggest %s', (text, label) => expect(labels(text)).not.toContain(label))
 
-  it.each(["'obje", '12', 'object ', '"a'])('after %j is nothing', text => expect(labels(text)).toBeNull())
+  it.each(["'obje", '12', 'object ', '"a'])('suggests nothing after %j', text =>
+    expect(labels(text)).toBeNull(),
+  )
 
   it('replaces the word that is being typed', () => {
     expect(suggestionsFor('object.metadata.na', sources)?.from).toBe('object.metadata.'.length)
@@ -87,5 +91,5 @@ describe('what is suggested', () => {
     ['object.', { ...sources, schema: { root: '__proto__', schemas: {} } }],
     [`${'object.a('.repeat(2000)}`, sources],
     [']]]].', sources],
-  ] as const)('survives %.20j', (text, own) => expect(() => labels(text, own)).not.toThrow())
+  ] as const)('does not throw on %.20j', (text, own) => expect(() => labels(text, own)).not.toThrow())
 })

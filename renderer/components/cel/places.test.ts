@@ -21,8 +21,8 @@ spec:
       valueExpression: 'string(1)'
 `
 
-describe('expressions in the YAML of a policy', () => {
-  it('are found by the names that the engine has for them', () => {
+describe('findExpressions', () => {
+  it('returns the field path of each expression', () => {
     expect(expressionPlaces(policy).map(({ field }) => field)).toEqual([
       'spec.variables[0].expression',
       'spec.validations[0].expression',
@@ -34,7 +34,7 @@ describe('expressions in the YAML of a policy', () => {
   })
 
   it.each(['object', 'replicas', '5', "'it", 'metadata', "s'", 'b', 'string', '+'])(
-    'have %j where it stands in the text, however it is quoted and folded',
+    'maps %j to its source offset regardless of quoting and folding',
     word => {
       for (const { source, at } of expressionPlaces(policy)) {
         const offset = source.indexOf(word)
@@ -51,5 +51,5 @@ describe('expressions in the YAML of a policy', () => {
     `${'['.repeat(20_000)}`,
     '\u0000',
     'spec:\n  expression: 5',
-  ])('are not looked for in %j', text => expect(expressionPlaces(text)).toEqual([]))
+  ])('finds nothing in %j', text => expect(expressionPlaces(text)).toEqual([]))
 })

@@ -28,8 +28,8 @@ const row = (name: string, cells: Row['cells']): Row => ({
   changed: 0,
 })
 
-describe('columns of a list', () => {
-  it('are those of the server, without the wide ones', () => {
+describe('getDisplayColumns', () => {
+  it("returns the server's columns without the wide ones", () => {
     expect(shownColumns(columns, choice).map(({ name }) => name)).toEqual([
       'Namespace',
       'Name',
@@ -38,42 +38,42 @@ describe('columns of a list', () => {
     ])
   })
 
-  it('show the wide ones on request and leave out the hidden', () => {
+  it('includes wide columns on request and omits hidden ones', () => {
     const all = [column('Context'), ...columns]
     const shown = shownColumns(all, { ...choice, isWide: true, hidden: ['Ready'], isMerged: true })
     expect(shown[0]?.type).toBe('context')
     expect(shown.map(({ name }) => name)).toEqual(['Context', 'Namespace', 'Name', 'Restarts', 'Node'])
   })
 
-  it('leave out a name that the server marks as less important', () => {
+  it('omits a low-priority Name column', () => {
     const events = [column('Reason'), column('Name', 1)]
     expect(shownColumns(events, choice).map(({ name }) => name)).toEqual(['Reason'])
   })
 
-  it('have a name even where the server gives none', () => {
+  it('adds a Name column if the server has none', () => {
     expect(shownColumns([], choice).map(({ name }) => name)).toEqual(['Name'])
   })
 })
 
-describe('widths', () => {
+describe('fitWidths', () => {
   const shown = shownColumns(columns, choice)
   const name = () => 'c'
 
-  it('only grow', () => {
+  it('never shrinks a column', () => {
     const first = fitWidths(shown, [row('a-rather-long-name', ['shop', '', '1/1', 0])], new Map(), name)
     const second = fitWidths(shown, [row('b', ['shop', '', '1/1', 0])], first, name)
     expect(second).toBe(first)
     expect(first.get('Name')).toBe(Math.ceil(18 * 7.2 + 18))
   })
 
-  it('have a limit', () => {
+  it('caps the width', () => {
     expect(fitWidths(shown, [row('x'.repeat(253), [])], new Map(), name).get('Name')).toBe(
       Math.ceil(46 * 7.2 + 18),
     )
   })
 })
 
-it('columns of one name are told apart, and keep their keys when others come', () => {
+it('gives duplicate columns unique keys that are stable when columns are added', () => {
   const twice = shownColumns(
     [column('Name'), column('State'), column('State'), column('0 cell State')],
     choice,
@@ -84,7 +84,7 @@ it('columns of one name are told apart, and keep their keys when others come', (
   expect(keysOf(more).filter(key => keys.includes(key))).toHaveLength(3)
 })
 
-it('a cell that ticks reads as the age at that moment', () => {
+it('formats a timestamp cell as its current age', () => {
   expect(cellText({ prefix: '3 (', since: 1000, suffix: ' ago)' }, 61_000)).toBe('3 (60s ago)')
   expect(cellText(1000, 61_000, true)).toBe('60s')
   expect(cellText(1000, 61_000)).toBe('1000')

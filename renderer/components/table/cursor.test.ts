@@ -15,7 +15,7 @@ it.each([
   ['PageDown', 30],
   ['PageUp', -10],
   ['x', null],
-])('from row 10 of 100 the key %s leads to %s', (key, target) => {
+])('from row 10 of 100, %s moves to %s', (key, target) => {
   expect(targetOf(key, 10, 20, 100)).toBe(target)
 })
 
@@ -40,10 +40,10 @@ const plain = { altKey: false, ctrlKey: false, metaKey: false, shiftKey: false }
 const key = (name: string, more: Partial<typeof plain> = {}) => ({ ...plain, ...more, key: name })
 const button = (more: Partial<typeof plain> = {}) => ({ ...plain, ...more, button: 0 })
 
-describe('the cursor', () => {
+describe('TableCursor', () => {
   const rows = of('a', 'b', 'c', 'd')
 
-  it('stands nowhere until the rows get the focus', () => {
+  it('has no active row until focused', () => {
     const cursor = new TableCursor()
     expect(cursor.indexIn(rows)).toBe(-1)
     cursor.focus(rows)
@@ -51,7 +51,7 @@ describe('the cursor', () => {
   })
 
   it.each(['nextRow', 'k', 'g', 'ArrowDown', 'ArrowUp'])(
-    'is at the first row after a first %s, and stays there',
+    'activates the first row on an initial %s and keeps it on focus',
     first => {
       const cursor = new TableCursor()
       expect(cursor.press(key(first), rows, 10)).toEqual({ type: 'moved', to: 0 })
@@ -60,19 +60,19 @@ describe('the cursor', () => {
     },
   )
 
-  it('follows its row when others come above it', () => {
+  it('tracks its row when rows are inserted above it', () => {
     const cursor = new TableCursor()
     cursor.pressRow(1, button(), rows)
     expect(cursor.indexIn(of('x', 'a', 'b', 'c'))).toBe(2)
   })
 
-  it('stays at its place when its row goes', () => {
+  it('falls back to the nearest index when its row is removed', () => {
     const cursor = new TableCursor()
     cursor.pressRow(3, button(), rows)
     expect(cursor.indexIn(of('a', 'b'))).toBe(1)
   })
 
-  it('extends a range with Shift, from where it began', () => {
+  it('extends the selection from the anchor with Shift', () => {
     const cursor = new TableCursor()
     cursor.pressRow(2, button(), rows)
     cursor.press(key('ArrowUp', { shiftKey: true }), rows, 10)
@@ -80,7 +80,7 @@ describe('the cursor', () => {
     expect([...cursor.selected]).toEqual(['a', 'b', 'c'])
   })
 
-  it('selects one by Space or a chord, all by Ctrl A, none by Escape', () => {
+  it('selects with Space, Ctrl+click and Ctrl+A, and clears with Escape', () => {
     const cursor = new TableCursor()
     cursor.focus(rows)
     cursor.press(key(' '), rows, 10)
@@ -92,13 +92,13 @@ describe('the cursor', () => {
     expect(cursor.selected.size).toBe(0)
   })
 
-  it('leaves keys it has no use for to others', () => {
+  it('leaves other keys unhandled', () => {
     const cursor = new TableCursor()
     for (const press of [key('y'), key('Escape'), key('j', { altKey: true }), key('k', { ctrlKey: true })])
       expect(cursor.press(press, rows, 10).type).toBe('nothing')
   })
 
-  it('opens its row by Enter', () => {
+  it('opens the active row on Enter', () => {
     const cursor = new TableCursor()
     cursor.focus(rows)
     expect(cursor.press(key('Enter'), rows, 10)).toMatchObject({ type: 'opened', row: { key: 'a' } })

@@ -29,25 +29,30 @@ it.each<[string, ShownColumn, Cell, object]>([
   ['a row without checked health is never green', cellOf('Status'), 'Running', { type: 'text' }],
   ['an unknown state is text', cellOf('Status'), 'Odd', { type: 'text', text: 'Odd', isFaint: false }],
   ['a state in another column is text', cellOf('Reason'), 'Running', { type: 'text', text: 'Running' }],
-  ['what stands for nothing is faint', cellOf('Node'), '<none>', { type: 'text', isFaint: true }],
-  ['a cell that is missing is empty', cellOf('Node'), null, { type: 'text', text: '' }],
+  ['a placeholder is dimmed', cellOf('Node'), '<none>', { type: 'text', isFaint: true }],
+  ['a missing cell is empty', cellOf('Node'), null, { type: 'text', text: '' }],
   ['zero is a value', cellOf('Restarts'), 0, { type: 'text', text: '0' }],
-  ['a moment is an age', cellOf('Age', true), 1000, { type: 'age', head: '', tail: '', since: 1000 }],
   [
-    'a time in brackets stands apart from its head',
+    'a timestamp is shown as an age',
+    cellOf('Age', true),
+    1000,
+    { type: 'age', head: '', tail: '', since: 1000 },
+  ],
+  [
+    'a parenthesized age is split from its prefix',
     cellOf('Restarts'),
     { prefix: '3 (', since: 1000, suffix: ' ago)' },
     { type: 'age', head: '3 ', tail: '(', since: 1000, suffix: ' ago)' },
   ],
   ['hidden characters are shown', cellOf('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
   [
-    'a name says that it is Terminating',
+    'the name of a deleting object is marked Terminating',
     { type: 'name', name: 'Name', description: '' },
     null,
     { type: 'name', text: 'web⟨U+202E⟩', isDeleting: true },
   ],
   [
-    'a context has its colour',
+    'a context has its color',
     { type: 'context', name: 'Context', description: '' },
     null,
     { type: 'context', text: 'prod', colour: 3 },
@@ -56,11 +61,11 @@ it.each<[string, ShownColumn, Cell, object]>([
   expect(drawingOf(rowOf(cell), column, looks)).toMatchObject(drawing)
 })
 
-it('a row that is not there yet is empty', () => {
+it('returns an empty cell for a row that has not loaded', () => {
   expect(drawingOf(undefined, cellOf('Status'), looks)).toEqual({ type: 'text', text: '', isFaint: false })
 })
 
-it('who shows the table may draw a cell, and leaves the others to it', () => {
+it('uses renderCell and falls back to the default if it returns undefined', () => {
   const own: RowLooks = { ...looks, renderCell: (_row, { name }) => (name === 'Own' ? 'mine' : undefined) }
   expect(drawingOf(rowOf('x'), cellOf('Own'), own)).toEqual({ type: 'own', node: 'mine' })
   expect(drawingOf(rowOf('x'), cellOf('Other'), own)).toMatchObject({ type: 'text', text: 'x' })

@@ -15,20 +15,25 @@ const fitted = new Map([
 const widthsIn = (room: number, chosen: Readonly<Record<string, number>> = {}) =>
   placeColumns(columns, fitted, new Map(Object.entries(chosen)), room).places.map(({ width }) => width)
 
-describe('columns', () => {
+describe('layOutColumns', () => {
   it.each([
-    ['are cut where that brings all of them into sight: the names by a quarter', 350, {}, [100, 150, 100]],
-    ['keep what fits them where cutting would not do', 300, {}, [100, 200, 100]],
-    ['are not cut where the width was chosen', 350, { Name: 200 }, [100, 200, 100]],
-    ['give what is left to the names first', 450, {}, [100, 250, 100]],
-    ['share what is left after that', 1000, {}, [200, 600, 200]],
-    ['stay as wide as was chosen', 1000, { Ready: 60 }, [235, 705, 60]],
-    ['leave room where every width was chosen', 1000, { Namespace: 90, Name: 300, Ready: 60 }, [90, 300, 60]],
+    ['shrinks the name column by up to a quarter to fit', 350, {}, [100, 150, 100]],
+    ['keeps content widths if shrinking is not enough', 300, {}, [100, 200, 100]],
+    ['does not shrink a user-set width', 350, { Name: 200 }, [100, 200, 100]],
+    ['gives spare space to the name column first', 450, {}, [100, 250, 100]],
+    ['distributes the remaining space proportionally', 1000, {}, [200, 600, 200]],
+    ['does not grow a user-set width', 1000, { Ready: 60 }, [235, 705, 60]],
+    [
+      'leaves spare space if all widths are user-set',
+      1000,
+      { Namespace: 90, Name: 300, Ready: 60 },
+      [90, 300, 60],
+    ],
   ])('%s', (_rule, room, chosen, widths) => {
     expect(widthsIn(room, chosen)).toEqual(widths)
   })
 
-  it('of long texts are cut each by its share, numbers and states are not', () => {
+  it('shrinks text columns proportionally, but not numbers or statuses', () => {
     const events: readonly ShownColumn[] = [
       { type: 'cell', name: 'Last Seen', description: '', index: 0, isNumber: true },
       { type: 'cell', name: 'Status', description: '', index: 1, isNumber: false },
@@ -45,14 +50,14 @@ describe('columns', () => {
     expect(places.map(({ width }) => width)).toEqual([200, 200, 180, 380])
   })
 
-  it('do not cut short names to make room for a message', () => {
+  it('does not shrink short names to make room for a message', () => {
     const message: ShownColumn = { type: 'cell', name: 'Message', description: '', index: 0, isNumber: false }
     const widths = new Map(Object.entries({ Name: 90, Message: 600 }))
     const { places } = placeColumns([columns[1]!, message], widths, new Map(), 500)
     expect(places.map(({ width }) => width)).toEqual([90, 410])
   })
 
-  it('stand side by side on whole pixels', () => {
+  it('positions columns contiguously on whole pixels', () => {
     const { places, width } = placeColumns(columns, fitted, new Map(), 777)
     let left = 0
     for (const place of places) {
@@ -71,19 +76,19 @@ it.each([
   [2600, 100, { first: 96, last: 100 }],
   [2600, 0, { first: 0, last: 0 }],
   [2600, 50, { first: 50, last: 50 }],
-])('scrolled to %d pixels of %d rows, those in sight and a few around are drawn', (top, matching, range) => {
+])('renders the visible rows plus overscan at offset %d with %d rows', (top, matching, range) => {
   expect(rowsAt(top, 676, 26, matching)).toEqual(range)
 })
 
-it('a page is what stands below the head, but for one row', () => {
+it('pages by the number of rows below the header, minus one', () => {
   expect(pageOf(676, 26)).toBe(24)
   expect(pageOf(10, 26)).toBe(1)
 })
 
 it.each([
-  ['above comes down to the head', 10, 520, 260],
-  ['below comes up to the edge', 50, 520, 52 * 26 - 676],
-  ['in sight stays where it is', 30, 520, 520],
-])('a row %s', (_rule, index, top, wanted) => {
+  ['aligns a row above the viewport with the header', 10, 520, 260],
+  ['aligns a row below the viewport with the bottom edge', 50, 520, 52 * 26 - 676],
+  ['does not scroll for a visible row', 30, 520, 520],
+])('%s', (_rule, index, top, wanted) => {
   expect(scrollShowing(index, top, 676, 26)).toBe(wanted)
 })

@@ -39,7 +39,7 @@ function following() {
   return { told, feed, set, pass, setDate, drawn: () => drawn }
 }
 
-it('who draws is told of every change, the page of counts four times a second', () => {
+it('notifies subscribers of every change but throttles onChange', () => {
   const { told, set, pass, drawn } = following()
   for (let count = 1; count <= 100; count++) {
     set(count)
@@ -49,7 +49,7 @@ it('who draws is told of every change, the page of counts four times a second', 
   expect(told.length).toBeLessThanOrEqual(5)
 })
 
-it('counts are told as often after the clock was set back', () => {
+it('keeps the same rate after the system clock is set back', () => {
   const { told, set, pass, setDate } = following()
   set(1)
   setDate(-3_600_000)
@@ -61,7 +61,7 @@ it('counts are told as often after the clock was set back', () => {
   expect(told.length - before).toBe(10)
 })
 
-it('the last count is told in the end', () => {
+it('emits the final count after the throttle interval', () => {
   const { told, set, pass } = following()
   set(1)
   set(2)
@@ -70,7 +70,7 @@ it('the last count is told in the end', () => {
   expect(told.at(-1)?.matching).toBe(3)
 })
 
-it('what matters is told at once', () => {
+it('emits significant changes immediately', () => {
   const { told, set, feed } = following()
   set(1)
   set(0)
@@ -86,7 +86,7 @@ it('what matters is told at once', () => {
   ])
 })
 
-it('what is told leads to where the rows go on', () => {
+it('exposes the latest rows through each emitted snapshot', () => {
   const { told, set, feed } = following()
   set(1)
   set(2)

@@ -5,23 +5,18 @@ const [first, second] = [{}, {}] as HTMLElement[] as [HTMLElement, HTMLElement]
 const cell = (place: HTMLElement, node: string): OwnCell => ({ place, node })
 
 it.each([
-  ['none and none', [], [], true],
-  ['the same in the same places', [cell(first, 'a')], [cell(first, 'a')], true],
-  ['other content', [cell(first, 'a')], [cell(first, 'b')], false],
-  ['the same content in another place', [cell(first, 'a')], [cell(second, 'a')], false],
-  [
-    'places that changed about',
-    [cell(first, 'a'), cell(second, 'a')],
-    [cell(second, 'a'), cell(first, 'a')],
-    false,
-  ],
-  ['one more', [cell(first, 'a')], [cell(first, 'a'), cell(second, 'b')], false],
-])('%s', (_what, a, b, isSame) => {
+  ['empty lists', [], [], true],
+  ['identical cells', [cell(first, 'a')], [cell(first, 'a')], true],
+  ['different content', [cell(first, 'a')], [cell(first, 'b')], false],
+  ['the same content in different containers', [cell(first, 'a')], [cell(second, 'a')], false],
+  ['swapped containers', [cell(first, 'a'), cell(second, 'a')], [cell(second, 'a'), cell(first, 'a')], false],
+  ['lists of different lengths', [cell(first, 'a')], [cell(first, 'a'), cell(second, 'b')], false],
+])('compares %s', (_what, a, b, isSame) => {
   expect(areSameCells(a, b)).toBe(isSame)
   expect(areSameCells(b, a)).toBe(isSame)
 })
 
-it('a place keeps its key, and shares it with no other', () => {
+it('gives each container a stable, unique key', () => {
   expect(keyOfPlace(first)).toBe(keyOfPlace(first))
   expect(keyOfPlace(first)).not.toBe(keyOfPlace(second))
 })

@@ -9,7 +9,7 @@ const source = (status: SourcePhase, namespace = '', context = 'c'): SourceStatu
   status,
 })
 
-describe('how current a list is', () => {
+describe('getLiveness', () => {
   it.each([
     [[{ phase: 'live' }, { phase: 'live' }], 'live'],
     [[{ phase: 'live' }, { phase: 'loading', received: 1, total: null }], 'loading'],
@@ -22,12 +22,12 @@ describe('how current a list is', () => {
     expect(livenessOf(phases.map(phase => source(phase))).state).toBe(state)
   })
 
-  it('is as old as the oldest stale source', () => {
+  it('uses the time of the oldest stale source', () => {
     const stale = (since: number) => source({ phase: 'stale', since, reason: error, retryAt: null })
     expect(livenessOf([stale(9), stale(3), stale(7)])).toMatchObject({ since: 3 })
   })
 
-  it('rows that are kept without their server are as old as the oldest', () => {
+  it('reports the age of the oldest rows retained from unavailable sources', () => {
     const needsLogin = (since?: number) =>
       source({ phase: 'loginNeeded', error, ...(since === undefined ? {} : { since }) })
     expect(livenessOf([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
@@ -45,14 +45,14 @@ describe('how current a list is', () => {
   })
 })
 
-it('progress is a number, with its total where known', () => {
+it('formats progress with the total if it is known', () => {
   expect(progressText(4500, 10_231)).toMatch(/4.500 of 10.231/)
   expect(progressText(12, null)).toBe('12')
   expect(progressText(12, 10)).toBe('12 of 12')
 })
 
-describe('what must be said of sources', () => {
-  it('a refusal names kind and scope and offers what can be read', () => {
+describe('getNotices', () => {
+  it('names the kind and scope of a denial and lists readable namespaces', () => {
     const [notice] = noticesOf([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
       meaning: 'unknown',
@@ -62,14 +62,14 @@ describe('what must be said of sources', () => {
     })
   })
 
-  it('the same reason is told once', () => {
+  it('merges sources with the same error', () => {
     const failed = { phase: 'failed', error: { kind: 'serverFault', message: 'etcd is down' } } as const
     const notices = noticesOf([source(failed, '', 'a'), source(failed, '', 'b')], 'pods')
     expect(notices).toHaveLength(1)
     expect(notices[0]?.sources.map(({ context }) => context)).toEqual(['a', 'b'])
   })
 
-  it('nothing is said of what goes well', () => {
+  it('returns no notices for live sources', () => {
     expect(noticesOf([source({ phase: 'live' })], 'pods')).toEqual([])
   })
 })

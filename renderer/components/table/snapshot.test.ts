@@ -24,8 +24,8 @@ const frame = (start: number, keys: string[], rows: Row[]): TableFrame => ({
   changesPerSecond: 0,
 })
 
-describe('frames of a table', () => {
-  it('keep the object of a row that did not change', () => {
+describe('FrameMerger', () => {
+  it('preserves the identity of an unchanged row', () => {
     const joiner = new FrameJoiner()
     const first = joiner.join(frame(0, ['a', 'b'], [row('a'), row('b')]), emptySnapshot)
     const second = joiner.join(frame(0, ['b', 'a'], [row('b', 'new')]), first)
@@ -34,20 +34,20 @@ describe('frames of a table', () => {
     expect(second.columns).toBe(first.columns)
   })
 
-  it('keep the object of a row that is told again as it was', () => {
+  it('preserves the identity of a row that is resent unchanged', () => {
     const joiner = new FrameJoiner()
     const first = joiner.join(frame(0, ['a'], [row('a')]), emptySnapshot)
     expect(rowAt(joiner.join(frame(0, ['a'], [row('a')]), first), 0)).toBe(rowAt(first, 0))
   })
 
-  it('made for an older window still bring their rows', () => {
+  it('caches rows from outdated frames', () => {
     const joiner = new FrameJoiner()
     joiner.keep(frame(50, ['x'], [row('x')]))
     const snapshot = joiner.join(frame(51, ['x'], []), emptySnapshot)
     expect(rowAt(snapshot, 51)?.name).toBe('x')
   })
 
-  it('hold a place for a row that is not there yet', () => {
+  it('returns undefined for a row that has not arrived', () => {
     const snapshot = new FrameJoiner().join(frame(0, ['a'], []), emptySnapshot)
     expect(rowAt(snapshot, 0)).toBeUndefined()
   })

@@ -6,7 +6,7 @@ const minute = 60 * second
 const hour = 60 * minute
 const day = 24 * hour
 
-describe('a duration reads as kubectl writes it', () => {
+describe('formatDuration matches kubectl', () => {
   it.each([
     [-10 * second, '-10s'],
     [-second, '0s'],

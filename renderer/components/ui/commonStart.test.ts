@@ -6,4 +6,4 @@ it.each([
   [['/a/', '/b/'], '/'],
   [['x'], 'x'],
   [[], ''],
-])('%j begin with %j', (texts, expected) => expect(commonStart(texts)).toBe(expected))
+])('the common prefix of %j is %j', (texts, expected) => expect(commonStart(texts)).toBe(expected))

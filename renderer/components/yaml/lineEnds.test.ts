@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { insideOffset, joinEnds, splitEnds } from './lineEnds.ts'
 
 it.each(['a\nb\n', 'a\r\nb\r\n', 'a\r\nb\nc\r\n', 'a\nb\r\nc\n', '\r\n\r\n\n', 'a\rb\n', '', 'a'])(
-  '%j comes back as it was',
+  'round-trips %j',
   whole => {
     const { text, lineEnd, odd } = splitEnds(whole)
     expect(text).not.toContain('\r\n')
@@ -11,7 +11,7 @@ it.each(['a\nb\n', 'a\r\nb\r\n', 'a\r\nb\nc\r\n', 'a\nb\r\nc\n', '\r\n\r\n\n', '
   },
 )
 
-it('an offset counts each line end once', () => {
+it('counts CRLF as one character when mapping offsets', () => {
   const whole = 'a\r\nb\nc\r\nd'
   const { text } = splitEnds(whole)
   for (const letter of 'abcd') expect(text[insideOffset(whole, whole.indexOf(letter))]).toBe(letter)

@@ -8,4 +8,4 @@ it.each([
   ['      ', 0],
   ['   odd', 1],
   [`${' '.repeat(200)}x`, 16],
-])('%j lies %i levels deep', (text, levels) => expect(levelsOf(text)).toBe(levels))
+])('%j has indent level %i', (text, levels) => expect(levelsOf(text)).toBe(levels))

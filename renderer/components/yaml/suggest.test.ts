@@ -80,13 +80,13 @@ it.each([`${head}spec:\n  # pa|`, `${head}spec: {pa|}`, `${head}spec:\n  replica
   },
 )
 
-it('a field that holds others opens a line for them', () => {
+it('inserts an indented line after object and list fields', () => {
   const { lines, number, column } = at(`${head}spec:\n  |`)
   const texts = suggestionsAt(lines, number, column, known)?.options.map(({ text }) => text)
   expect(texts).toEqual(['replicas: ', 'paused: ', 'selector:\n    ', 'containers:\n  - '])
 })
 
-it('a key is documented with its path, type and default', () => {
+it('documents a key with its path, type and default', () => {
   const { lines, number, column } = at(`${head}spec:\n  repl|icas: 1\n`)
   expect(hintAt(lines, number, column, known)).toEqual({
     title: 'spec.replicas',
@@ -97,7 +97,7 @@ it('a key is documented with its path, type and default', () => {
   })
 })
 
-it('a place is found in a text that is no YAML yet, and in the last of many items', () => {
+it('finds the path in invalid YAML at the end of a long list', () => {
   const many = Array.from({ length: 20_000 }, (_, index) => `  - name: c${index}\n    args: [x]`).join('\n')
   const { lines, number, column } = at(`${head}spec:\n  containers:\n${many}\n    |x: [\n`)
   expect(placeOfLine(lines, number, column).path).toEqual(['spec', 'containers', '[]'])

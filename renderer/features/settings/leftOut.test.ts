@@ -7,7 +7,7 @@ const paths = {
   pods: ['spec'],
 }
 
-test('what holds for all kinds stands first, then kind by kind', () => {
+test('lists global paths first, then paths by kind', () => {
   expect(leftOutPaths(paths).map(({ kind, path }) => `${kind} ${path}`)).toEqual([
     ' metadata.labels',
     'apps/deployments spec.replicas',
@@ -16,7 +16,7 @@ test('what holds for all kinds stands first, then kind by kind', () => {
   ])
 })
 
-test('a removed path leaves the others, and a kind without paths goes', () => {
+test('removes only the given path and drops empty kinds', () => {
   expect(withoutPath(paths, { kind: 'apps/deployments', path: 'spec.replicas' })).toEqual({
     ...paths,
     'apps/deployments': ['spec.paused'],

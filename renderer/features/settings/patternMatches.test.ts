@@ -12,7 +12,7 @@ it.each([
   ['x', []],
 ])('%j matches %j', (pattern, names) => expect(namesMatching(pattern, contexts)).toEqual(names))
 
-test('many names are counted, not all named', () => {
+test('truncates long lists of names', () => {
   expect(matchText(['a', 'b', 'c'], 2)).toBe('3 contexts: a, b and 1 more')
   expect(matchText(['a'])).toBe('1 context: a')
   expect(matchText([])).toBe('No contexts match.')

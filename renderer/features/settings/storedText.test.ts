@@ -7,15 +7,10 @@ const item = (what: StoredItem['what'], bytes: number, files = 1) => ({ what, pa
 
 it.each([
   ['the size of one file', item('settings', 12), counts, /^12 B$/],
-  ['files where they are several', item('log', 12, 3), counts, /^12 B in 3 files$/],
-  ['one as one', item('pasted', 12), counts, /^12 B in 1 kubeconfig$/],
-  ['drafts, not their files', item('drafts', 12, 6), counts, /^12 B in 3 drafts$/],
-  [
-    'drafts that are in no file',
-    item('drafts', 0, 0),
-    { ...counts, draftsInMemory: 2 },
-    /^empty, 2 in memory only$/,
-  ],
+  ['multiple files', item('log', 12, 3), counts, /^12 B in 3 files$/],
+  ['a singular count', item('pasted', 12), counts, /^12 B in 1 kubeconfig$/],
+  ['the draft count instead of the file count', item('drafts', 12, 6), counts, /^12 B in 3 drafts$/],
+  ['in-memory drafts', item('drafts', 0, 0), { ...counts, draftsInMemory: 2 }, /^empty, 2 in memory only$/],
   ['entries', item('journal', 12, 2), counts, /^12 B in 12 entries$/],
-  ['nothing of what is not there', item('journal', 0, 0), { ...counts, entries: 0 }, /^empty$/],
-] as const)('tells %s', (_what, stored, of, text) => expect(storedText(stored, of)).toMatch(text))
+  ['empty storage', item('journal', 0, 0), { ...counts, entries: 0 }, /^empty$/],
+] as const)('formats %s', (_what, stored, of, text) => expect(storedText(stored, of)).toMatch(text))

@@ -10,7 +10,7 @@ function screen(name: string, isHeld: boolean, sizesSent: string[]): TerminalCon
   return control
 }
 
-it('gives the size and the responses to the window in which the user typed last', async () => {
+it('transfers ownership to the window in which the user typed last', async () => {
   const sizesSent: string[] = []
   const first = screen('first', true, sizesSent)
   const second = screen('second', false, sizesSent)

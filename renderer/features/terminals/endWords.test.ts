@@ -17,7 +17,7 @@ const terminal: Terminal = {
   canReopen: true,
 }
 
-it('nothing ended while it goes on', () => {
+it('returns null while the terminal is running', () => {
   expect(endWords(terminal)).toBeNull()
   expect(endWords({ ...terminal, phase: 'connecting' })).toBeNull()
 })
@@ -33,7 +33,7 @@ it.each([
   ],
   [139, 'warning', 'Terminated by signal 11.'],
   [255, 'warning', ''],
-])('exit code %i is said in words', (exitCode, meaning, detail) => {
+])('describes exit code %i', (exitCode, meaning, detail) => {
   expect(endWords({ ...terminal, phase: 'ended', exitCode })).toEqual({
     meaning,
     title: `Exited with code ${exitCode}.`,
@@ -41,12 +41,12 @@ it.each([
   })
 })
 
-it('of a lost connection nobody claims that the process ended', () => {
+it('does not report an exit for a lost connection', () => {
   expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
   expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
 })
 
-it('a terminal that protection ended is not called lost, and cannot be connected again', () => {
+it('reports a terminal closed by read-only mode and disallows reconnecting', () => {
   const reason = {
     kind: 'invalid',
     reason: 'ProtectedContext',

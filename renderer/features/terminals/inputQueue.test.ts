@@ -12,7 +12,7 @@ function queueOn(send: (bytes: Uint8Array) => Promise<unknown>) {
   return { queue, failures, progress }
 }
 
-it('input leaves in order, one piece at a time, small ones together', async () => {
+it('sends input in order, one bounded chunk at a time', async () => {
   const sent: Uint8Array[] = []
   const taken: (() => void)[] = []
   const { queue } = queueOn(bytes => {
@@ -34,7 +34,7 @@ it('input leaves in order, one piece at a time, small ones together', async () =
   expect(Math.max(...sent.map(bytes => bytes.length))).toBeLessThanOrEqual(16 * 1024)
 })
 
-it('what is cleared does not leave, and what comes after does', async () => {
+it('discards cleared input and sends later input', async () => {
   const sent: string[] = []
   const taken: (() => void)[] = []
   const { queue, progress } = queueOn(bytes => {
@@ -53,7 +53,7 @@ it('what is cleared does not leave, and what comes after does', async () => {
   expect(progress.at(-1)).toEqual({ sent: 0, total: 0 })
 })
 
-it('a failure is told once, and nothing of what waited is sent', async () => {
+it('reports a failure once and discards pending input', async () => {
   let count = 0
   const { queue, failures } = queueOn(() => {
     count++

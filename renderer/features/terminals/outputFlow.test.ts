@@ -17,7 +17,7 @@ function flow() {
   return { output, written, drawn, paces, take }
 }
 
-it('what was shown already is not shown again when the stream opens anew', () => {
+it('skips replayed output when the stream reopens', () => {
   const { take, written } = flow()
   expect(take(0, 'abc')).toBe(true)
   expect(take(0, 'abc')).toBe(false)
@@ -25,14 +25,14 @@ it('what was shown already is not shown again when the stream opens anew', () =>
   expect(written.join('')).toBe('abcde')
 })
 
-it('what was left out is said', () => {
+it('reports omitted output', () => {
   const { take, written } = flow()
   take(0, 'a')
   take(2001, 'b')
   expect(written.join('')).toBe('a\u0018\u001b[0m\r\n… 2 kB of output omitted …\r\nb')
 })
 
-it('the stream is slowed while more waits than is drawn, and while nobody looks', () => {
+it('throttles the stream while rendering lags or the terminal is hidden', () => {
   const { take, drawn, paces, output } = flow()
   take(0, 'x'.repeat(300 * 1024))
   expect(paces.at(-1)).toBe(true)

@@ -15,23 +15,23 @@ function read(text: string, size: number): string {
 
 it.each([
   [
-    'plain text and controls stay',
+    'preserves plain text and control characters',
     'a\tb\r\n\u001b[31mred\u0007\u0000\u009b1m',
     'a\tb\r\n\u001b[31mred\u0007\u0000\u009b1m',
   ],
   [
-    'letters of all scripts stay',
+    'preserves non-Latin scripts',
     'שלום مرحبا ไทย नमस्ते 한글 e\u0301 👩‍👩‍👧',
     'שלום مرحبا ไทย नमस्ते 한글 e\u0301 👩‍👩‍👧',
   ],
-  ['what turns the order is left out', 'a\u202egnp.exe\u202c\u2066x\u2069\u200f', 'agnp.exex'],
-  ['what has no width is left out', 'pay\u200bload\ufeff\u2060!', 'payload!'],
-  ['a cell has a bounded number of marks', `a${'\u0301'.repeat(1000)}b`, `a${'\u0301'.repeat(8)}b`],
+  ['strips bidi controls', 'a\u202egnp.exe\u202c\u2066x\u2069\u200f', 'agnp.exex'],
+  ['strips zero-width characters', 'pay\u200bload\ufeff\u2060!', 'payload!'],
+  ['limits combining marks per cell', `a${'\u0301'.repeat(1000)}b`, `a${'\u0301'.repeat(8)}b`],
 ])('%s', (_rule, text, expected) => {
   for (const size of [1, 2, 3, 7, 100_000]) expect(read(text, size)).toBe(expected)
 })
 
-it('after a gap half a character is nothing', () => {
+it('discards a partial character on reset', () => {
   const output = new OutputText()
   const [first = 0] = bytesOf('ü')
   expect(output.read(Uint8Array.of(first))).toBe('')

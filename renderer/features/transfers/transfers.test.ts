@@ -7,11 +7,11 @@ it.each([
   ['/', 'etc', '/etc', '/', ''],
   ['/etc', 'hosts', '/etc/hosts', '/', 'etc'],
   ['/a/b/', 'c', '/a/b/c', '/a', 'b'],
-])('in %s, %s is %s', (folder, name, path, parent, own) => {
+])('joins %s and %s into %s', (folder, name, path, parent, own) => {
   expect([within(folder, name), parentOf(folder), nameOf(folder)]).toEqual([path, parent, own])
 })
 
-it('folders come first, links to folders with them, and numbers in their order', () => {
+it('sorts folders and links to folders first, in natural order', () => {
   const file = (name: string, more: Partial<ContainerFile> = {}): ContainerFile => ({
     ...{ name, type: 'file', size: 1, mode: '', modified: null, target: '' },
     ...more,
@@ -33,15 +33,15 @@ const transfer = (change: Partial<Transfer>): Transfer => ({
   ...change,
 })
 
-describe('a copy in words', () => {
-  it('says how far it is, and no more than all', () => {
+describe('transfer formatting', () => {
+  it('formats progress and omits an exceeded total', () => {
     expect(amountText({ bytes: 1e6, totalBytes: null })).toBe('1 MB')
     expect(amountText({ bytes: 1e6, totalBytes: 4e6 })).toBe('1 MB of 4 MB, 25%')
     expect(amountText({ bytes: 0, totalBytes: 0 })).toBe('0 B of 0 B, 100%')
     expect(amountText({ bytes: 5e6, totalBytes: 4e6 })).toBe('5 MB')
   })
 
-  it('says its pace, that nothing moves, and what it came to', () => {
+  it('formats the rate, stalls and the final summary', () => {
     expect(paceText(transfer({}), 1000)).toBe('starting')
     expect(paceText(transfer({ bytes: 1e6 }), 5000)).toBe('stalled')
     expect(paceText(transfer({ bytes: 1e6, totalBytes: 11e6, bytesPerSecond: 2e6 }), 5000)).toBe(
@@ -51,7 +51,7 @@ describe('a copy in words', () => {
     expect(paceText(transfer({ phase: 'done', files: 1, endedAt: 1234 }), 9999)).toBe('1 entry in 1.2 s')
   })
 
-  it('is done in part where entries were refused', () => {
+  it('warns if entries were skipped', () => {
     expect(stateOf(transfer({ phase: 'done', refusedCount: 2 })).meaning).toBe('warning')
     expect(stateOf(transfer({ phase: 'done' })).meaning).toBe('good')
   })

@@ -16,7 +16,7 @@ const steps = [
   step(4, [3], { isUnchanged: true }),
 ]
 
-it('what needs a refused step is held back by it, through others too', () => {
+it('blocks steps that depend on a rejected step, including transitively', () => {
   expect([...heldBy(steps)].map(([index, by]) => [index, by.index])).toEqual([
     [1, 0],
     [2, 0],
@@ -24,7 +24,7 @@ it('what needs a refused step is held back by it, through others too', () => {
   expect(sendableOf(steps)).toEqual([3])
 })
 
-it('only what could be sent and was not chosen is left out of the run', () => {
+it('excludes only deselected sendable steps from the run', () => {
   expect(sentOf(steps, new Set([3]))).toEqual([0, 1, 2, 3, 4])
   expect(sentOf(steps, new Set())).toEqual([0, 1, 2, 4])
 })

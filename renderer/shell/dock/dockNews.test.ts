@@ -7,7 +7,7 @@ const forward = (id: string, phase: Forward['phase']) => ({ id, phase }) as Forw
 const transfer = (id: string, phase: Transfer['phase']) => ({ id, phase }) as Transfer
 const nothing: DockStreams = { terminals: [], forwards: [], transfers: [] }
 
-it('what was so when the page began is no news', () => {
+it('ignores the initial state', () => {
   const now: DockStreams = {
     terminals: [terminal('a', 'ended')],
     forwards: [forward('b', 'failed')],
@@ -17,7 +17,7 @@ it('what was so when the page began is no news', () => {
   expect(dockNews(now, now)).toEqual([])
 })
 
-it('an end and a failure are news of their own tab', () => {
+it('reports the tabs whose work ended or failed', () => {
   const before = { ...nothing, terminals: [terminal('a', 'open'), terminal('b', 'open')] }
   const now = { ...nothing, terminals: [terminal('a', 'lost'), terminal('b', 'open')] }
   expect(dockNews(before, now)).toEqual(['terminal a'])

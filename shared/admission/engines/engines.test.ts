@@ -60,17 +60,17 @@ it.each([
     'kyverno',
     'owner in API group kyverno.io',
   ],
-])('a configuration is recognised by its most particular sign', (object, id, by) => {
+])('detects an engine by its most specific signature', (object, id, by) => {
   expect(engines([object]).map(each => [each.id, each.recognisedBy])).toEqual([[id, by]])
 })
 
-it('one that is nobody’s is left out', () => {
+it('ignores unrecognized configurations', () => {
   expect(
     engines([named('mine', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
   ).toEqual([])
 })
 
-it('what it was made of is linked, and the kinds it is made of are listed', () => {
+it('links a configuration to its owner and lists the source kinds', () => {
   const object = named('x', {
     ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
   })
@@ -85,7 +85,7 @@ it('what it was made of is linked, and the kinds it is made of are listed', () =
   ])
 })
 
-it('a kind that may not be read has no count, which is not none', () => {
+it('reports a null count for an unreadable kind', () => {
   const [engine] = engines([named('gatekeeper-validating-webhook-configuration')], () => denied)
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })

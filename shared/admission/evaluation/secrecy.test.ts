@@ -80,13 +80,13 @@ const sources = [
   'has(object.data.none) ? object.data.short : object.data.long',
 ]
 
-it.each(sources)('nothing of a Secret is told by %s', source => {
+it.each(sources)('does not leak Secret data through %s', source => {
   const { expressions } = evaluateExpression(source, request, worldOf())
   expect(expressions[0]?.issues).toEqual([])
   expect(leaksIn(expressions, source)).toEqual([])
 })
 
-it('what names a Secret is told, truth and sizes are, and errors that repeat only what was written', () => {
+it('shows Secret metadata, booleans, sizes and safe errors', () => {
   const told = (source: string) => evaluateExpression(source, request, worldOf()).expressions[0]
   expect(told('object.metadata.name')?.result).toEqual({ type: 'value', text: '"s"' })
   expect(told("object.metadata.labels['app'] + request.namespace")?.result).toEqual({
@@ -135,24 +135,17 @@ const policies = (root: string): readonly KubeObject[] => [
 it.each([
   ['the object', 'object', request],
   ['the parameter', 'params', configMap],
-] as const)(
-  'messages, annotations and errors of policies tell nothing of a Secret that is %s',
-  (_name, root, asked) => {
-    const world = worldOf({
-      objects: [
-        ...policies(root),
-        secret,
-        { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
-      ],
-      served: [...served, info('v1', 'secrets', 'Secret')],
-    })
-    const { objects, ...told } = traceRequest(asked, world)
-    expect(objects.length).toBeGreaterThan(0)
-    const step = told.steps.find(({ name }) => name === 'p')
-    expect([step?.outcome, told.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
-    expect(step?.expressions?.length).toBeGreaterThan(2)
-    const compared = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
-    expect(compared?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
-    expect(leaksIn(told, '')).toEqual([])
-  },
-)
+] as const)('redacts policy messages, annotations and errors if the Secret is %s', (_name, root, asked) => {
+  const world = worldOf({
+    objects: [...policies(root), secret, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }],
+    served: [...served, info('v1', 'secrets', 'Secret')],
+  })
+  const { objects, ...told } = traceRequest(asked, world)
+  expect(objects.length).toBeGreaterThan(0)
+  const step = told.steps.find(({ name }) => name === 'p')
+  expect([step?.outcome, told.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
+  expect(step?.expressions?.length).toBeGreaterThan(2)
+  const compared = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
+  expect(compared?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
+  expect(leaksIn(told, '')).toEqual([])
+})

@@ -38,10 +38,10 @@ function read(lines: string): AdmissionMetrics {
   return metrics
 }
 
-describe('measures of the API server', () => {
+describe('AdmissionMetrics', () => {
   const { series } = read(text)
 
-  it('separate failed calls from denials', () => {
+  it('separates failed calls from denials', () => {
     expect(series.get('mutating/a.acme.io')).toMatchObject({ calls: 100, failed: 10, denied: 2 })
     expect(series.has('validating/a.acme.io')).toBe(false)
     expect(series.get('conversion/a.b.c')).toEqual({ calls: 2, failed: 2 })
@@ -52,12 +52,12 @@ describe('measures of the API server', () => {
     ['mutating/a.acme.io', 0.99, '0.1–1 s'],
     ['validating/slow.acme.io', 0.5, '> 1 s'],
     ['policy/validating/p', 0.5, '0.0005–1 ms'],
-  ])('give the latency of %s at %d as the range %s', (key, share, expected) => {
+  ])('reports the latency of %s at quantile %d as %s', (key, share, expected) => {
     const range = quantile(series.get(key) ?? {}, share)
     expect(range && formatLatency(range)).toBe(expected)
   })
 
-  it('do not count successful policy checks as errors', () => {
+  it('does not count successful policy checks as errors', () => {
     expect(series.get('policy/validating/p')).toMatchObject({ deny: 5, succeeded: 11 })
     expect(series.get('policy/mutating/m')).toEqual({ succeeded: 3, errors: 1 })
   })
@@ -69,12 +69,12 @@ describe('measures of the API server', () => {
     'apiserver_admission_webhook_request_total{name="x",type="admit"} -1',
     'apiserver_admission_webhook_admission_duration_seconds_bucket{name="x\\"y",type="admit",le="wide"} 1',
     '}{',
-  ])('are read past lines that are none (%s)', line => {
+  ])('skips the malformed line %s', line => {
     expect(() => read(line)).not.toThrow()
     expect(read(line).series.get('mutating/x')).toBeUndefined()
   })
 
-  it('keep a name such as constructor apart', () => {
+  it('handles label values such as constructor and __proto__', () => {
     const line =
       'apiserver_admission_webhook_rejection_count{error_type="constructor",name="__proto__",type="admit"} 1'
     expect(read(line).series.get('mutating/__proto__')).toEqual({ failed: 1 })
@@ -92,14 +92,14 @@ const certificate = {
   fingerprint: '',
 }
 
-describe('a serving certificate', () => {
+describe('serving certificates', () => {
   it.each([
     ['hook.acme.svc', 'hook.acme.svc', true],
     ['HOOK.acme.svc', 'hook.acme.svc', true],
     ['*.acme.svc', 'hook.acme.svc', true],
     ['*.svc', 'hook.acme.svc', false],
     ['acme.svc', 'hook.acme.svc', false],
-  ])('for %s is one for %s: %s', (pattern, name, expected) => {
+  ])('pattern %s matches %s: %s', (pattern, name, expected) => {
     expect(isNameFor(pattern, name)).toBe(expected)
   })
 
@@ -107,7 +107,7 @@ describe('a serving certificate', () => {
     ['hook.acme.svc', true, []],
     ['hook.acme.svc', false, ['untrusted']],
     ['other.acme.svc', false, ['untrusted', 'name']],
-  ] as const)('called %s and trusted %s has faults %j', (name, isTrusted, faults) => {
+  ] as const)('checks hostname %s with trusted=%s and reports %j', (name, isTrusted, faults) => {
     expect(servingFaults(certificate, name, isTrusted).map(({ type }) => type)).toEqual(faults)
   })
 })
@@ -201,13 +201,13 @@ describe('webhook status', () => {
     expect(status({ ...change, observations: [...observations, interval(45, 1, 1)] })).toMatch(/^failing/)
   })
 
-  it('dates the failures in totals by events and managedFields', () => {
+  it('uses events and managedFields to decide whether totals predate a change', () => {
     expect(status({ changedAt: ago(200), observations: [totals(7, 6), error(300)] })).toMatch(/^notVerified/)
     expect(status({ changedAt: ago(200), observations: [totals(7, 6)] })).toMatch(/^failing/)
     expect(status({ changedAt: ago(200), observations: [totals(7, 0)] })).toMatch(/^notVerified/)
   })
 
-  it('attributes errors by address, and no metrics, if webhooks share a name', () => {
+  it('attributes errors by address and ignores metrics if webhooks share a name', () => {
     const twin = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
     const observations = [interval(90, 3, 3), error(80)]
     expect(status({ observations }, entry, [entry, twin])).toMatch(/^failing/)
@@ -224,7 +224,7 @@ describe('webhook status', () => {
   })
 })
 
-describe('events of a webhook', () => {
+describe('findWebhookEvents', () => {
   const event = (over: object) =>
     ({
       apiVersion: 'v1',
@@ -236,7 +236,7 @@ describe('events of a webhook', () => {
   const about = (kind: string, name: string, over: object = {}) =>
     event({ involvedObject: { kind, namespace: 'acme', name, apiVersion: 'v1' }, ...over })
 
-  it('are those of its Service and Pods, and those that name it, the latest first', () => {
+  it('returns events about the webhook, its Service and its Pods, newest first', () => {
     const events = [
       about('Pod', 'hook-0', { reason: 'BackOff', lastTimestamp: '2026-01-01T00:00:00Z' }),
       about('Pod', 'other', { reason: 'BackOff' }),

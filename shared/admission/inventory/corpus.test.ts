@@ -65,8 +65,8 @@ function policiesOf(objects: readonly KubeObject[]) {
   })
 }
 
-describe.skipIf(!isThere)('manifests of public projects', () => {
-  it('are all read without a throw, and nothing is lost', () => {
+describe.skipIf(!isThere)('manifests from public projects', () => {
+  it('parses every manifest without dropping webhooks', () => {
     let read = 0
     for (const file of files()) {
       const objects = objectsOf(file)
@@ -124,7 +124,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     expect(first(file)).toMatchObject(expected)
   })
 
-  it('tell everything, subresources and main resources apart', () => {
+  it('distinguishes wildcards with and without subresources', () => {
     const words = (file: string) =>
       objectsOf(file)
         .flatMap(readWebhooks)
@@ -133,7 +133,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     expect(words('gatekeeper/webhooks.yaml').join('|')).toContain('all resources (no subresources)')
   })
 
-  it('keep two configurations of one name but different kinds apart', () => {
+  it('assigns distinct IDs to configurations of different kinds with the same name', () => {
     const entries = webhooksOf(objectsOf('cert-manager/webhooks.yaml')).webhooks
     expect(new Set(entries.map(each => each.id)).size).toBe(entries.length)
   })
@@ -155,7 +155,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     expect(problemsOf(...names)).toContain(code)
   })
 
-  it('read the first drafts of the API', () => {
+  it('parses early alpha versions of the API', () => {
     const [old] = policiesOf(objectsOf('kubernetes-website/vap-v1alpha1-old-paramkind.yaml')).policies
     expect(old?.policy.paramKind).toMatchObject({ apiVersion: expect.stringContaining('rules.example.com') })
     const [draft] = policiesOf(

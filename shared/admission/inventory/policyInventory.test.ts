@@ -49,7 +49,7 @@ describe('bindings of a policy', () => {
     expect(bindings[0]?.reach?.everyNamespace).toBe(true)
   })
 
-  it('that may not be read never mean "not bound"', () => {
+  it('do not mark the policy as unbound if they are unreadable', () => {
     const { policies, sources } = inventory({
       list: [policy('p')],
       bindings: { validating: denied, mutating: known() },
@@ -60,7 +60,7 @@ describe('bindings of a policy', () => {
     })
   })
 
-  it('that are still loading say nothing', () => {
+  it('report no problems while loading', () => {
     const { policies } = inventory({
       list: [policy('p')],
       bindings: { validating: { state: 'loading' }, mutating: known() },
@@ -68,7 +68,7 @@ describe('bindings of a policy', () => {
     expect(policies[0]?.problems).toEqual([])
   })
 
-  it('without their policy bind nothing, unless policies may not be read', () => {
+  it('report a missing policy, unless policies are unreadable', () => {
     expect(codes(inventory({ bound: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
       'binding-without-policy',
     ])
@@ -79,7 +79,7 @@ describe('bindings of a policy', () => {
     expect(codes(unread.bindings[0]?.problems)).toEqual(['unchecked'])
   })
 
-  it('of one flavour never bind a policy of the other', () => {
+  it('do not match a mutating policy from a validating binding', () => {
     const mutating = { ...policy('p'), kind: 'MutatingAdmissionPolicy' }
     const { bindings } = inventory({
       bound: [binding('a', 'p')],
@@ -115,7 +115,7 @@ describe('reach', () => {
     expect(bindings[1]?.where).toBe('everything the policy matches')
   })
 
-  it('of no namespace today is said', () => {
+  it('is reported as a problem if no namespace matches', () => {
     const { bindings } = inventory({
       list: [policy('p')],
       bound: [binding('a', 'p', { matchResources: { namespaceSelector: team('nobody') } })],
@@ -123,7 +123,7 @@ describe('reach', () => {
     expect(codes(bindings[0]?.problems)).toEqual(['reaches-nothing'])
   })
 
-  it('of cluster-scoped kinds is not told in namespaces', () => {
+  it('has no namespaces for cluster-scoped kinds', () => {
     const roles = policy('p', {
       matchConstraints: {
         resourceRules: [
@@ -144,7 +144,7 @@ describe('reach', () => {
     expect(bindings[0]?.problems).toEqual([])
   })
 
-  it('stays unknown where namespaces may not be read', () => {
+  it('is unknown if namespaces are unreadable', () => {
     const { bindings, namespaces } = inventory({
       list: [policy('p')],
       bound: [binding('a', 'p')],
@@ -169,7 +169,7 @@ describe('parameters', () => {
     ['Deny and Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
     ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
     ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
-  ])('missing under %s', (_name, spec, ref, severity, words) => {
+  ])('are reported as missing with %s', (_name, spec, ref, severity, words) => {
     const { entry, params } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
     expect(entry?.problems[0]).toMatchObject({ id: 'parameter-missing', severity })
     expect(entry?.problems[0]?.detail).toContain('ConfigMap limits was not found in namespace shop.')
@@ -177,12 +177,12 @@ describe('parameters', () => {
     expect(params).toMatchObject({ found: [], lookup: { namespace: 'shop', name: 'limits' } })
   })
 
-  it('of the same name in another namespace do not count', () => {
+  it('do not match an object with the same name in another namespace', () => {
     const { entry } = one({}, { name: 'limits', namespace: 'shop' }, () => known(configMap('pay', 'limits')))
     expect(codes(entry?.problems)).toEqual(['parameter-missing'])
   })
 
-  it('that may not be read are unknown, not missing', () => {
+  it('are unknown rather than missing if unreadable', () => {
     const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () => denied)
     expect(entry?.problems).toMatchObject([{ id: 'unchecked', severity: 'info' }])
     expect(params?.type).toBe('unreadable')
@@ -196,13 +196,13 @@ describe('parameters', () => {
     expect(params).toMatchObject({ found: [{ namespace: 'shop', name: 'limits' }] })
   })
 
-  it('by selector are all that match', () => {
+  it('include every object that matches the selector', () => {
     const found = known(configMap('shop', 'x'), configMap('shop', 'y'))
     const { params } = one({}, { selector: {}, namespace: 'shop' }, () => found)
     expect(params).toMatchObject({ found: [{ name: 'x' }, { name: 'y' }] })
   })
 
-  it('without a namespace are looked for in the namespace of each request', () => {
+  it('are looked up per request namespace if paramRef has no namespace', () => {
     const { entry } = one({}, { name: 'limits' }, () => known(configMap('shop', 'limits')))
     expect(entry?.params).toMatchObject({ type: 'resolved', missingIn: ['kube-system', 'pay'] })
     expect(entry?.problems[0]?.detail).toContain('not found in namespaces kube-system and pay')
@@ -234,12 +234,12 @@ describe('parameters', () => {
     expect(codes(one(spec, ref).entry?.problems)).toEqual([code])
   })
 
-  it('that the binding leaves out are null', () => {
+  it('are null if the binding has no paramRef', () => {
     const { bindings } = inventory({ list: [policy('p', { paramKind })], bound: [binding('a', 'p')] })
     expect(codes(bindings[0]?.problems)).toEqual(['parameter-null'])
   })
 
-  it('without parameterNotFoundAction are told so', () => {
+  it('report an unset parameterNotFoundAction', () => {
     const { bindings } = inventory({
       list: [policy('p', { paramKind })],
       bound: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
@@ -254,7 +254,7 @@ describe('expressions', () => {
     ['DELETE', ['object-null-on-delete']],
     ['*', ['object-null-on-delete']],
     ['UPDATE', []],
-  ])('that read object are named when %s is matched', (operation, expected) => {
+  ])('are checked for null object access when the operation is %s', (operation, expected) => {
     const rules = [{ operations: [operation], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }]
     const given = policy('p', {
       matchConstraints: { resourceRules: rules },
@@ -266,7 +266,7 @@ describe('expressions', () => {
   })
 })
 
-it('names kinds that are not served without failing', () => {
+it('reports unserved kinds without failing', () => {
   const { sources } = inventory({ policies: { validating: known(), mutating: { state: 'notServed' } } })
   expect(sources.map(each => each.state)).toEqual(['live', 'live', 'notServed', 'live', 'live'])
 })

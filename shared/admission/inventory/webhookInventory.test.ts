@@ -48,7 +48,7 @@ const one = (entry: object, over: Partial<WebhookSnapshot> = {}) =>
   inventory([webhooks('Validating', 'v', { name: 'w', ...outside, ...entry })], over).webhooks[0]
 const codes = (entry: ReturnType<typeof one>) => entry?.problems.map(each => each.id)
 
-it('a healthy webhook has no problem and says where its calls go', () => {
+it('reports the endpoints of a healthy webhook and no problems', () => {
   const entry = one({})
   expect(entry).toMatchObject({
     problems: [],
@@ -67,7 +67,7 @@ it('a healthy webhook has no problem and says where its calls go', () => {
 })
 
 describe('Service', () => {
-  it('of the same name in another namespace is not linked', () => {
+  it('ignores a Service with the same name in another namespace', () => {
     const decoy = [service('shop', 'hook'), service('acme', 'hook-2')]
     const entry = one(
       {},
@@ -79,7 +79,7 @@ describe('Service', () => {
 
   it.each([
     [
-      'no port of that number',
+      'port not exposed',
       { services: () => known(service('acme', 'hook', { ports: [{ port: 80 }] })) },
       ['service-port-missing'],
     ],
@@ -92,8 +92,8 @@ describe('Service', () => {
     ['no endpoint', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
     ['none ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
     ['some ready', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
-    ['may not be read', { services: () => denied }, ['unchecked']],
-    ['slices may not be read', { slices: () => denied }, []],
+    ['Service is forbidden', { services: () => denied }, ['unchecked']],
+    ['EndpointSlices are forbidden', { slices: () => denied }, []],
     [
       'loading',
       { services: () => ({ state: 'loading' }) as const, slices: () => ({ state: 'loading' }) as const },
@@ -111,7 +111,7 @@ describe('Service', () => {
     expect(codes(one({}, over))).toEqual(expected)
   })
 
-  it('breaks requests under Fail and only the webhook under Ignore', () => {
+  it('reports a missing Service as high severity with Fail and medium with Ignore', () => {
     const missing = { services: () => known() }
     expect(one({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
     expect(one({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({ severity: 'medium' })
@@ -172,7 +172,7 @@ describe('webhook-deadlock', () => {
     ['Fail, every namespace, nothing ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
     ['Fail, every namespace, ready', {}, {}, ['blocks-own-namespace']],
     ['Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
-    ['its namespace is left out', outside, down, ['service-not-ready']],
+    ['own namespace excluded', outside, down, ['service-not-ready']],
     [
       'no Pods in the rules',
       { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
@@ -180,7 +180,7 @@ describe('webhook-deadlock', () => {
       ['service-not-ready'],
     ],
     [
-      'its Pods are left out',
+      'own Pods excluded',
       { objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['hook'] }] } },
       down,
       ['service-not-ready'],
@@ -198,14 +198,14 @@ describe('webhook-deadlock', () => {
   })
 })
 
-describe('declaration', () => {
+describe('webhook spec', () => {
   it.each([
     ['sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocks-dry-run']],
     ['sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
     ['sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
     ['no rules', { rules: [] }, ['no-rules']],
     ['no version in common', { admissionReviewVersions: ['v2'] }, ['review-versions']],
-    ['v1beta1 alone', { admissionReviewVersions: ['v1beta1'] }, []],
+    ['v1beta1 only', { admissionReviewVersions: ['v1beta1'] }, []],
     ['no target', { clientConfig: {} }, ['no-target']],
     [
       'group not served',
@@ -263,7 +263,7 @@ describe('declaration', () => {
   })
 })
 
-describe('timeouts in a row', () => {
+describe('chained timeouts', () => {
   const hook = (name: string, over: object = {}) =>
     webhooks('Mutating', name, { name, timeoutSeconds: 15, ...outside, ...over })
   const chainOf = (...list: KubeObject[]) =>
@@ -271,7 +271,7 @@ describe('timeouts in a row', () => {
       each => each.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
     )
 
-  it('are summed where webhooks take the same request', () => {
+  it('are summed for webhooks that match the same request', () => {
     expect(chainOf(hook('a'), hook('b'), hook('c'))).toEqual(['up to 45 s', 'up to 45 s', 'up to 45 s'])
     expect(chainOf(hook('a'), hook('b'))).toEqual(['', ''])
   })
@@ -283,7 +283,7 @@ describe('timeouts in a row', () => {
     expect(chainOf(hook('a'), hook('b'), hook('c', other))).toEqual(['', '', ''])
   })
 
-  it('count a webhook on everything in every chain', () => {
+  it('include a wildcard webhook in every chain', () => {
     const everything = {
       rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
     }
@@ -319,7 +319,7 @@ it('counts positions by phase and keeps calling order', () => {
   ])
 })
 
-it('keeps unreadable configurations apart from none', () => {
+it('distinguishes unreadable configurations from an empty list', () => {
   const { sources, webhooks: list } = inventory([], {
     configurations: { mutating: denied, validating: known() },
   })

@@ -53,40 +53,40 @@ const apps = (...resources: readonly string[]): object => ({
 
 describe('rules', () => {
   it.each([
-    ['* takes a main resource', apps('*'), deployment, 'matched'],
-    ['* takes no subresource', apps('*'), scale, 'notMatched'],
-    ['x/* takes the main resource', apps('deployments/*'), deployment, 'matched'],
-    ['x/* takes subresources', apps('deployments/*'), scale, 'matched'],
-    ['*/x takes the subresource of all', apps('*/scale'), scale, 'matched'],
-    ['*/x takes no other', apps('*/scale'), status, 'notMatched'],
-    ['*/* takes all', apps('*/*'), scale, 'matched'],
-    ['a name alone takes no subresource', apps('deployments'), status, 'notMatched'],
+    ['* matches a main resource', apps('*'), deployment, 'matched'],
+    ['* does not match subresources', apps('*'), scale, 'notMatched'],
+    ['x/* matches the main resource', apps('deployments/*'), deployment, 'matched'],
+    ['x/* matches subresources', apps('deployments/*'), scale, 'matched'],
+    ['*/x matches that subresource of any resource', apps('*/scale'), scale, 'matched'],
+    ['*/x does not match other subresources', apps('*/scale'), status, 'notMatched'],
+    ['*/* matches everything', apps('*/*'), scale, 'matched'],
+    ['a plain name does not match subresources', apps('deployments'), status, 'notMatched'],
     [
-      'scope Namespaced takes no Namespace',
+      'scope Namespaced does not match a Namespace',
       { rules: [rule({ resources: ['*'], scope: 'Namespaced' })] },
       namespaces,
       'notMatched',
     ],
     [
-      'scope Cluster takes a Namespace',
+      'scope Cluster matches a Namespace',
       { rules: [rule({ resources: ['*'], scope: 'Cluster' })] },
       namespaces,
       'matched',
     ],
     [
-      'scope Cluster takes namespaces/finalize',
+      'scope Cluster matches namespaces/finalize',
       { rules: [rule({ resources: ['*/*'], scope: 'Cluster' })] },
       { ...namespaces, subresource: 'finalize' },
       'matched',
     ],
     [
-      'the group is that of the resource',
+      'apiGroups matches the resource group, not the kind group',
       { rules: [rule({ apiGroups: ['autoscaling'], resources: ['*/*'] })] },
       scale,
       'notMatched',
     ],
     [
-      'a glob is no wildcard',
+      'globs are not supported',
       { rules: [rule({ apiGroups: ['app*'], resources: ['*'] })] },
       deployment,
       'notMatched',
@@ -118,11 +118,11 @@ describe('rules', () => {
       'notMatched rules[0].scope (Cluster) does not include configmaps in namespace shop.',
     ],
     [{ rules: [] }, {}, 'notMatched No rules are defined.'],
-  ] as const)('the part of %j that does not fit is named', (hook, request, reason) => {
+  ] as const)('names the mismatched field of %j', (hook, request, reason) => {
     expect(reasonOf(hook, request)).toBe(reason)
   })
 
-  it('the rule that comes nearest is the one that is told', () => {
+  it('reports the closest rule', () => {
     const rules = [rule({ apiGroups: ['apps'] }), rule({ operations: ['DELETE'] })]
     expect(reasonOf({ rules })).toBe('notMatched rules[1].operations (DELETE) does not include CREATE.')
   })
@@ -158,7 +158,7 @@ describe('equivalent versions', () => {
     })
   })
 
-  it('count less than an exact match, wherever that stands', () => {
+  it('lose to an exact match regardless of rule order', () => {
     expect(match({ rules: [hpaRule('v1'), hpaRule('v2')] }, hpa)).toMatchObject({
       isEquivalent: false,
       resource: { version: 'v2' },
@@ -166,7 +166,7 @@ describe('equivalent versions', () => {
     })
   })
 
-  it('of events cross groups', () => {
+  it('span both API groups for events', () => {
     const events = {
       resource: { group: 'events.k8s.io', version: 'v1', resource: 'events' },
       kind: { group: 'events.k8s.io', version: 'v1', kind: 'Event' },
@@ -177,7 +177,7 @@ describe('equivalent versions', () => {
     })
   })
 
-  it('of a custom resource are all of its definition, served or not', () => {
+  it('include unserved CRD versions', () => {
     const unserved = definition([
       { name: 'v1', served: false },
       { name: 'v2', served: true },
@@ -188,7 +188,7 @@ describe('equivalent versions', () => {
     ).toBe('notMatched')
   })
 
-  it('are not known where the definition is not', () => {
+  it('are unknown while the CRD is loading', () => {
     const known = { CustomResourceDefinition: { state: 'loading' } } as const
     expect(reasonOf(thingRule, thing, { known })).toBe(
       'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
@@ -211,7 +211,7 @@ describe('equivalent versions', () => {
 const teamSelector = (team: string): object => ({ namespaceSelector: { matchLabels: { team } } })
 
 describe('namespace selectors', () => {
-  it('name what is not on the namespace', () => {
+  it('report the unmet requirement', () => {
     expect(reasonOf(teamSelector('db'))).toBe(
       'notMatched namespaceSelector (team=db) does not match namespace shop.',
     )
@@ -220,7 +220,7 @@ describe('namespace selectors', () => {
 
   it.each([
     [
-      'pass what is in no namespace',
+      'match cluster-scoped objects',
       {
         resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles' },
         namespace: '',
@@ -228,12 +228,12 @@ describe('namespace selectors', () => {
       'matched',
     ],
     [
-      'judge a written Namespace by its new labels',
+      'use the new labels for a Namespace write',
       { ...namespaces, object: json({ metadata: { labels: { team: 'db' } } }) },
       'matched',
     ],
     [
-      'judge a deleted Namespace by its stored labels',
+      'use the stored labels for a Namespace delete',
       {
         ...namespaces,
         operation: 'DELETE',
@@ -244,7 +244,7 @@ describe('namespace selectors', () => {
       'notMatched',
     ],
     [
-      'judge a subresource of a Namespace by its stored labels',
+      'use the stored labels for a Namespace subresource',
       { ...namespaces, operation: 'UPDATE', subresource: 'finalize', namespace: 'shop' },
       'notMatched',
     ],
@@ -253,14 +253,14 @@ describe('namespace selectors', () => {
     expect(match({ rules, ...teamSelector('db') }, request as Partial<TraceRequest>).type).toBe(expected)
   })
 
-  it('of NotIn hold where the key is absent', () => {
+  it('match NotIn if the key is absent', () => {
     const namespaceSelector = {
       matchExpressions: [{ key: 'runlevel', operator: 'NotIn', values: ['0', '1'] }],
     }
     expect(match({ namespaceSelector }).type).toBe('matched')
   })
 
-  it('end the request with 404 where the namespace is missing, and a rule takes it', () => {
+  it('fail an otherwise matching request with 404 if the namespace is missing', () => {
     const missing = { namespace: 'gone' }
     expect(match(teamSelector('web'), missing)).toMatchObject({
       type: 'error',
@@ -271,7 +271,7 @@ describe('namespace selectors', () => {
     expect(match({ ...teamSelector('web'), objectSelector }, missing).type).toBe('notMatched')
   })
 
-  it('with an unknown operator are an error of the server', () => {
+  it('fail with 500 for an unknown operator', () => {
     const namespaceSelector = { matchExpressions: [{ key: 'a', operator: 'Like', values: ['b'] }] }
     expect(match({ namespaceSelector })).toMatchObject({
       status: {
@@ -281,7 +281,7 @@ describe('namespace selectors', () => {
     })
   })
 
-  it('are not known while the namespace is not', () => {
+  it('are unknown while the namespace is loading', () => {
     const known = { Namespace: { state: 'loading' } } as const
     expect(reasonOf(teamSelector('web'), {}, { known })).toBe(
       'unknown Cannot evaluate namespaceSelector: namespace shop is still loading.',
@@ -310,7 +310,7 @@ describe('object selectors', () => {
     expect(match(appX, request).type).toBe(expected)
   })
 
-  it('never pass a connection, not even by NotIn', () => {
+  it('never match CONNECT, even with NotIn', () => {
     const objectSelector = { matchExpressions: [{ key: 'run', operator: 'NotIn', values: ['1'] }] }
     expect(match({ objectSelector }, { object: labelled({}) }).type).toBe('matched')
     expect(
@@ -318,14 +318,14 @@ describe('object selectors', () => {
     ).toBe('notMatched')
   })
 
-  it('are not known while the object is not', () => {
+  it('are unknown without an object', () => {
     expect(reasonOf(appX, { isObjectKnown: false })).toBe(
       'unknown The result of objectSelector depends on the object’s labels.',
     )
     expect(match({}, { isObjectKnown: false }).type).toBe('matched')
   })
 
-  it('tell that other content could decide otherwise', () => {
+  it('mark the result as content-dependent', () => {
     expect(match(appX)).toMatchObject({ dependsOnContent: true })
     expect(match({})).toMatchObject({ dependsOnContent: false })
   })
@@ -347,7 +347,7 @@ describe('exemptions', () => {
     'ValidatingAdmissionPolicyBinding',
     'MutatingAdmissionPolicy',
     'MutatingAdmissionPolicyBinding',
-  ])('no webhook sees a %s', kind => {
+  ])('skips webhooks for a %s', kind => {
     expect(reasonOf({ rules: all }, written(kind, 'x'))).toBe(
       `notMatched Webhooks are never called for a ${kind}.`,
     )
@@ -356,13 +356,13 @@ describe('exemptions', () => {
   it.each([
     ['validatingadmissionpolicybindings', 'notMatched'],
     ['validatingwebhookconfigurations', 'matched'],
-  ])('a policy and %s: %s', (resource, expected) => {
+  ])('reports a wildcard policy on %s as %s', (resource, expected) => {
     expect(matchPolicy(readPolicy(everything), requestOf(written('X', resource)), worldOf()).type).toBe(
       expected,
     )
   })
 
-  it('webhooks see reviews, policies do not', () => {
+  it('exempts reviews from policies but not webhooks', () => {
     const review = {
       resource: { group: 'authorization.k8s.io', version: 'v1', resource: 'selfsubjectaccessreviews' },
       namespace: '',
@@ -371,7 +371,7 @@ describe('exemptions', () => {
     expect(matchPolicy(readPolicy(everything), requestOf(review), worldOf()).type).toBe('notMatched')
   })
 
-  it('mutating policies are not asked for deletes', () => {
+  it('skips mutating policies for deletes', () => {
     const deleting = { ...everything, kind: 'MutatingAdmissionPolicy' }
     expect(matchPolicy(readPolicy(deleting), requestOf({ operation: 'DELETE' }), worldOf()).reason).toBe(
       'Mutating policies are not evaluated for DELETE.',
@@ -387,7 +387,7 @@ describe('policies', () => {
       worldOf({ objects: inShop }),
     )
 
-  it('leave out what is excluded, by an equivalent version too', () => {
+  it('apply exclusions to equivalent versions', () => {
     const resourceRules = [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] })]
     expect(constrained({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpa)).toMatchObject({
       type: 'notMatched',
@@ -407,14 +407,14 @@ describe('policies', () => {
     expect(constrained({ resourceRules: [rule({ resourceNames: ['a'] })] }, { name }).type).toBe(expected)
   })
 
-  it('tell that a request without a name matches no names', () => {
+  it('explain that resourceNames cannot match an unnamed request', () => {
     const resourceRules = [rule({ resourceNames: ['a'] })]
     expect(constrained({ resourceRules }, { name: '', operation: 'DELETE' }).reason).toBe(
       'resourceRules[0].resourceNames (a) does not include a request without a name.',
     )
   })
 
-  it('are narrowed by bindings, which take all where they say nothing', () => {
+  it('are narrowed by bindings, which match everything by default', () => {
     const bound = (spec: object) =>
       matchBinding(readBinding(binding('p', spec)), requestOf(), worldOf({ objects: inShop }))
     expect(bound({}).type).toBe('matched')

@@ -47,7 +47,7 @@ describe('type checking', () => {
       },
     ],
     [
-      'of an earlier generation',
+      'stale generation',
       {
         ...withRules(rule()),
         status: { observedGeneration: 1, typeChecking: { expressionWarnings: warnings } },
@@ -72,12 +72,12 @@ describe('type checking', () => {
       { state: 'notChecked' },
     ],
     [
-      'subresources alone',
+      'only subresources',
       { ...withRules(rule({ resources: ['pods/exec'] })), status: { observedGeneration: 2 } },
       { state: 'notChecked' },
     ],
     [
-      'wildcard beside a kind',
+      'wildcard and explicit kind',
       { ...withRules(rule(), rule({ resources: ['*'] })), status: { observedGeneration: 2 } },
       { state: 'checked', gaps: 'not checked: *' },
     ],
@@ -90,13 +90,13 @@ describe('type checking', () => {
     expect(readPolicy(policy(over)).typeChecking).toMatchObject(expected)
   })
 
-  it('is not done for mutating policies', () => {
+  it('is skipped for mutating policies', () => {
     const read = readPolicy(policy({ status: { observedGeneration: 2 } }, 'MutatingAdmissionPolicy'))
     expect(read.typeChecking.state).toBe('notChecked')
   })
 })
 
-describe('complaints of the type checker', () => {
+describe('parseTypeWarning', () => {
   const text = [
     "apps/v1, Kind=Deployment: ERROR: <input>:1:8: undefined field 'replicas'",
     ' | object.replicas > 1',
@@ -107,7 +107,7 @@ describe('complaints of the type checker', () => {
     "ERROR: <input>:2:3: undefined field 'x'",
     'something else',
   ].join('\n')
-  it('are told once with their place and kinds', () => {
+  it('deduplicates errors and keeps their position and kinds', () => {
     expect(complaintsOf({ fieldRef: '', text })).toEqual([
       {
         message: "undefined field 'replicas'",
@@ -121,8 +121,8 @@ describe('complaints of the type checker', () => {
   })
 })
 
-describe('reading policies', () => {
-  it('takes the parts in order, with defaults marked', () => {
+describe('readPolicy', () => {
+  it('parses the spec and flags defaulted fields', () => {
     const read = readPolicy(
       policy({
         spec: {
@@ -150,7 +150,7 @@ describe('reading policies', () => {
     ])
   })
 
-  it('takes both kinds of mutations, and the first drafts of them', () => {
+  it('parses both patch types and the legacy mutation format', () => {
     const read = readPolicy(
       policy(
         {
@@ -183,13 +183,13 @@ describe('reading policies', () => {
     'x',
     [],
     { matchConstraints: 3, validations: [null, 4], variables: 'x', paramKind: [] },
-  ])('reads spec %j without a throw', spec => {
+  ])('does not throw on spec %j', spec => {
     expect(() => readPolicy(policy({ spec }))).not.toThrow()
     expect(() => readBinding(policy({ spec }, 'ValidatingAdmissionPolicyBinding'))).not.toThrow()
   })
 })
 
-describe('CEL words', () => {
+describe('CEL tokenizer', () => {
   it.each([
     "object.spec.containers.all(c, has(c.resources) && 'cpu' in c.resources)",
     'object.?metadata[?"a"].orValue("") == r"\\d" // why',
@@ -197,7 +197,7 @@ describe('CEL words', () => {
     "'''many\nlines''' + 1.5e3 + 0xFFu",
     'ünïcode § 💥',
     '',
-  ])('give back %j without loss', expression => {
+  ])('tokenizes %j losslessly', expression => {
     expect(
       celTokens(expression)
         .map(token => token.text)
@@ -205,7 +205,7 @@ describe('CEL words', () => {
     ).toBe(expression)
   })
 
-  it('are told apart', () => {
+  it('classifies tokens', () => {
     const words = celTokens("object.a.all(c, c in ['x'])").map(token => `${token.type}:${token.text}`)
     expect(words).toEqual([
       'root:object',
@@ -236,7 +236,7 @@ describe('CEL words', () => {
     ["request.operation == 'DELETE' || object.spec.x", false],
     ["'object.spec'", false],
     ['x.object.spec', false],
-  ])('object read without a guard in %s: %s', (expression, reads) => {
+  ])('detects an unguarded object access in %s: %s', (expression, reads) => {
     expect(readsObjectUnguarded(expression)).toBe(reads)
   })
 })

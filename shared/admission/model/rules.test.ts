@@ -31,7 +31,7 @@ describe('resource patterns', () => {
     expect(resourceMatches(pattern, resource, subresource)).toBe(matches)
   })
 
-  it('are told in words', () => {
+  it('describes wildcard patterns', () => {
     expect(['pods', 'pods/*', '*', '*/*', '*/scale', 'pods/exec'].map(patternInWords)).toEqual([
       '',
       'pods and all its subresources',
@@ -57,7 +57,7 @@ describe('rule matching', () => {
     ['any operation', rule(['pods'], { operations: ['*'] }), { operation: 'CONNECT' }, true],
     ['group', rule(['pods'], { apiGroups: ['apps'] }), {}, false],
     ['version', rule(['pods'], { apiVersions: ['v2'] }), {}, false],
-    ['version left aside', rule(['pods'], { apiVersions: ['v2'] }), { version: '' }, true],
+    ['version ignored', rule(['pods'], { apiVersions: ['v2'] }), { version: '' }, true],
     ['no glob in groups', rule(['pods'], { apiGroups: ['*.io'] }), { group: 'x.io' }, false],
     ['scope Namespaced', rule(['*'], { scope: 'Namespaced' }), {}, true],
     ['scope Cluster', rule(['*'], { scope: 'Cluster' }), {}, false],
@@ -74,7 +74,7 @@ describe('rule matching', () => {
   })
 })
 
-describe('rules in words', () => {
+describe('describeRules', () => {
   const all = { operations: ['*'], apiGroups: ['*'] }
   it.each([
     [[rule(['pods'], { operations: ['UPDATE', 'CREATE'] })], 'create, update pods'],
@@ -104,7 +104,7 @@ describe('rules in words', () => {
   })
 })
 
-it('draws rules as a matrix with equal resources on one line', () => {
+it('merges duplicate resources in the rule matrix', () => {
   const matrix = ruleMatrix([rule(['pods', 'pods/exec']), rule(['pods'], { operations: ['DELETE'] })])
   expect(matrix.map(({ resource, matches }) => [resource, matches])).toEqual([
     ['pods', [true, false, true, false]],
@@ -112,12 +112,12 @@ it('draws rules as a matrix with equal resources on one line', () => {
   ])
 })
 
-it('never matches DELETE where that is ruled out', () => {
+it('omits excluded operations from the rule matrix', () => {
   const [row] = ruleMatrix([rule(['pods'], { operations: ['*'] })], ['DELETE'])
   expect(row?.matches).toEqual([true, true, false, true])
 })
 
-it('expands patterns over what is served', () => {
+it('expands patterns to served resources', () => {
   const served = (resource: string, ...subresources: string[]) => ({
     group: '',
     version: 'v1',
@@ -138,7 +138,7 @@ it('expands patterns over what is served', () => {
 })
 
 it.each([null, 'x', 7, [null], [7], [{ operations: 'CREATE', resources: [1, 'pods'] }]])(
-  'reads %j without a throw',
+  'does not throw on %j',
   value => {
     expect(() => readRules(value)).not.toThrow()
   },

@@ -15,7 +15,7 @@ const expression = (key: string, operator: string, ...values: string[]) => ({
 })
 const name = 'kubernetes.io/metadata.name'
 
-describe('selectors in words', () => {
+describe('selector descriptions', () => {
   it.each([
     [undefined, 'all namespaces'],
     [{}, 'all namespaces'],
@@ -46,11 +46,11 @@ describe('selectors in words', () => {
       'namespaces with team=web and without label skip',
     ],
     [expression('team', 'Near', 'a'), 'namespaces with team Near a'],
-  ])('%j reads %s', (selector, words) => {
+  ])('describes %j as %s', (selector, words) => {
     expect(namespacesInWords(readSelector(selector))).toBe(words)
   })
 
-  it('names objects the same way', () => {
+  it('describes object selectors', () => {
     expect(objectsInWords(readSelector({}))).toBe('all objects')
     expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects with app=web')
   })
@@ -72,7 +72,7 @@ describe('selector matching', () => {
   })
 })
 
-it('writes a selector as a query of the API', () => {
+it('formats a selector as a query parameter', () => {
   const selector = readSelector({
     matchLabels: { a: '1' },
     matchExpressions: [

@@ -18,7 +18,7 @@ const validating = (name: string, ...webhooks: unknown[]) =>
   configuration('ValidatingWebhookConfiguration', name, webhooks)
 
 describe('calling order', () => {
-  it('goes by phase, by the bytes of the configuration name, then by list position', () => {
+  it('sorts by phase, configuration name and list position', () => {
     const given = [
       validating('a', { name: 'v' }),
       mutating('b', { name: '1' }, { name: '0' }),
@@ -30,7 +30,7 @@ describe('calling order', () => {
     expect(ordered).toEqual(['upper', 'dash', 'dot', '1', '0', 'v'])
   })
 
-  it('compares by code point, as bytes of UTF-8 do', () => {
+  it('compares by code point, which matches UTF-8 byte order', () => {
     expect(byteOrder('\u{1F600}', '\uFFFD')).toBeGreaterThan(0)
     expect(byteOrder('a', 'ab')).toBeLessThan(0)
     expect(byteOrder('a', 'a')).toBe(0)
@@ -38,7 +38,7 @@ describe('calling order', () => {
 })
 
 describe('defaults', () => {
-  it('are filled in and marked as not given', () => {
+  it('are applied and flagged as implicit', () => {
     const [webhook] = readWebhooks(
       mutating('m', { name: 'w', clientConfig: { service: { name: 's', namespace: 'n' } } }),
     )
@@ -52,7 +52,7 @@ describe('defaults', () => {
     })
   })
 
-  it('of v1beta1 are other ones', () => {
+  it('differ in v1beta1', () => {
     const [webhook] = readWebhooks(
       configuration(
         'ValidatingWebhookConfiguration',
@@ -71,7 +71,7 @@ describe('defaults', () => {
     })
   })
 
-  it('are not confused with what is given', () => {
+  it('do not override explicit values', () => {
     const [webhook] = readWebhooks(mutating('m', { failurePolicy: 'Fail', timeoutSeconds: 7 }))
     expect(webhook).toMatchObject({
       failurePolicy: { value: 'Fail', given: true },
@@ -80,7 +80,7 @@ describe('defaults', () => {
   })
 })
 
-describe('target of the call', () => {
+describe('clientConfig', () => {
   const service = { name: 's', namespace: 'n' }
   it.each([
     [{ service }, 'service', 'https://s.n.svc:443'],
@@ -99,7 +99,7 @@ describe('target of the call', () => {
 })
 
 it.each([null, 'x', [null], [7], [{ clientConfig: [], rules: {}, namespaceSelector: [] }]])(
-  'reads webhooks %j without a throw',
+  'does not throw on webhooks %j',
   webhooks => {
     expect(() => readWebhooks(configuration('MutatingWebhookConfiguration', 'm', webhooks))).not.toThrow()
   },

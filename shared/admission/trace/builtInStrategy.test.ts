@@ -42,15 +42,15 @@ const sent = { metadata: { name: 'a', labels: { b: '2' } }, spec: { replicas: 2 
 const old = { metadata: { name: 'a', labels: { b: '1' } }, spec: { replicas: 1 }, status: { replicas: 1 } }
 const oldObject = json(old)
 
-describe('a new object', () => {
-  it('has no status but what the server gives it', () => {
+describe('create', () => {
+  it('resets the status', () => {
     expect(prepared('apps/v1', 'deployments', sent)).toMatchObject({ spec: { replicas: 2 }, status: {} })
     expect(prepared('apps/v1', 'deployments', sent).status).not.toHaveProperty('replicas')
     expect(prepared('v1', 'persistentvolumeclaims', sent).status).toEqual({ phase: 'Pending' })
     expect(prepared('v1', 'namespaces', sent).status).toEqual({ phase: 'Active' })
   })
 
-  it('keeps it where its kind has no part for it, or takes it from who makes it', () => {
+  it('keeps the status for kinds that have no status subresource or accept it from the client', () => {
     for (const [apiVersion, resource] of [
       ['v1', 'configmaps'],
       ['v1', 'nodes'],
@@ -65,7 +65,7 @@ describe('a new object', () => {
     ['Burstable', [{ limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '500m', memory: '1Gi' } }]],
     ['Burstable', [{ limits: { cpu: '1' }, requests: { cpu: '1' } }]],
     ['Guaranteed', [{ limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '1', memory: '1Gi' } }]],
-  ])('a pod is %s by what its containers ask for', (qosClass, each) => {
+  ])('derives QoS class %s from container resources', (qosClass, each) => {
     const spec = { containers: each.map(resources => ({ resources })) }
     expect(prepared('v1', 'pods', { spec, status: { phase: 'Failed' } }).status).toEqual({
       phase: 'Pending',
@@ -73,7 +73,7 @@ describe('a new object', () => {
     })
   })
 
-  it('a pod is judged by its own amounts where it has some, and not by odd shapes', () => {
+  it('uses pod-level resources for the QoS class and tolerates malformed specs', () => {
     const amounts = { cpu: '1', memory: '1Gi' }
     const whole = { containers: [{}], resources: { limits: amounts, requests: amounts } }
     expect(prepared('v1', 'pods', { spec: whole }).status).toMatchObject({ qosClass: 'Guaranteed' })
@@ -82,8 +82,8 @@ describe('a new object', () => {
   })
 })
 
-describe('a write', () => {
-  it('of the object leaves the status as it is, or as it is not', () => {
+describe('update', () => {
+  it('keeps the stored status, even if it is absent', () => {
     expect(prepared('apps/v1', 'deployments', sent, { oldObject })).toMatchObject({
       ...{ spec: sent.spec, status: old.status, metadata: sent.metadata },
     })
@@ -91,7 +91,7 @@ describe('a write', () => {
     expect(prepared('apps/v1', 'daemonsets', sent, { oldObject: bare })).not.toHaveProperty('status')
   })
 
-  it('of the status leaves the spec, and of some kinds some of the metadata', () => {
+  it('keeps the spec and kind-specific metadata on a status write', () => {
     const write = (apiVersion: string, resource: string, object: object = sent): JsonObject =>
       prepared(apiVersion, resource, object, { oldObject, subresource: 'status' })
     const kept = { spec: old.spec, status: sent.status }
@@ -102,11 +102,11 @@ describe('a write', () => {
     expect(write('v1', 'pods', { ...sent, metadata: { ownerReferences: [{}] } }).metadata).toEqual({})
   })
 
-  it('of another part leaves all to it', () => {
+  it('leaves writes to other subresources unchanged', () => {
     expect(prepared('v1', 'pods', sent, { oldObject, subresource: 'eviction' })).toMatchObject(sent)
   })
 
-  it('of an autoscaler of version 1 keeps what stands of its status in annotations', () => {
+  it('treats the status annotations of a v1 HPA as status', () => {
     const annotation = 'autoscaling.alpha.kubernetes.io/conditions'
     const conditions = JSON.stringify([{ type: 'AbleToScale', status: 'True', lastTransitionTime: null }])
     const scaler = (annotations: object, status: object): object => ({

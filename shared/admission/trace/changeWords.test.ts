@@ -15,20 +15,20 @@ it.each([
     'Adds spec.containers[name=side]. Changes spec.containers[name=web].image.',
   ],
   [
-    'three, and how many more',
+    'three changes and a count of the rest',
     { metadata: { name: 'web', labels: { a: '1', b: '2', c: '3', d: '4', app: 'web' } }, spec: web.spec },
     'Adds metadata.labels.a, metadata.labels.b and metadata.labels.c. Makes 1 more change.',
   ],
   [
-    'whole numbers of either type as one',
+    'equal number and bigint values',
     { ...web, spec: { ...(web.spec as object), replicas: 1n } },
     'Changes the object.',
   ],
-])('a mutation is named: %s', (_name, after, sentence) => {
+])('describes a mutation: %s', (_name, after, sentence) => {
   expect(changeWords(web, after as JsonObject)).toBe(sentence)
 })
 
-it('what is nested too deep to be walked is named where it begins', () => {
+it('reports a very deeply nested change at the depth limit', () => {
   const nest = (leaf: number): JsonObject => {
     let value: unknown = leaf
     for (let level = 0; level < 9000; level++) value = { a: value }

@@ -64,7 +64,7 @@ const policy = policyWith({
 const rulesOf = (message: string): readonly string[] => matchRules(policy, message).map(({ path }) => path)
 
 describe('findDenials', () => {
-  it.each(Object.entries(wrappers))('agrees with whoRefused after wrapping by %s', (_, wrapper) => {
+  it.each(Object.entries(wrappers))('agrees with attributeDenial after wrapping by %s', (_, wrapper) => {
     for (const message of messages)
       expect(findDenials(wrapper(message)).map(({ who }) => who)).toEqual([whoRefused(message, 403)])
     expect(rulesOf(findDenials(wrapper(policyDenial))[0]?.message ?? '')).toEqual(['validations[1]'])
@@ -104,7 +104,7 @@ describe('findDenials', () => {
     expect(findDenials(text)[0]?.namespace).toBe(namespace)
   })
 
-  it('keeps the start that similar errors share', () => {
+  it('does not strip a prefix that similar errors share', () => {
     const found = findDenials(flux(quotaDenial) + flux(quotaDenial))
     expect(found.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
     expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('no [c1] a [c2] b')
@@ -119,7 +119,7 @@ describe('findDenials', () => {
     ])
   })
 
-  it('keeps to its limits', () => {
+  it('enforces the length and count limits', () => {
     expect(findDenials(webhookDenial.padEnd(maxErrorLength))).toHaveLength(1)
     expect(findDenials(webhookDenial.padEnd(maxErrorLength + 1))).toEqual([])
     expect(findDenials(`${webhookDenial}\n`.repeat(80))).toHaveLength(50)

@@ -21,10 +21,10 @@ const named = ({ steps }: Trace, name: string): TraceStep | undefined =>
 const trace = (objects: readonly KubeObject[], known: Readonly<Record<string, Known>> = {}): Trace =>
   traceRequest(requestOf(), worldOf({ objects: [shop, ...objects], known }))
 
-describe('what only may refuse a request', () => {
+describe('uncertain denials', () => {
   const later = webhooks('Validating', 'later', {})
 
-  it('keeps nothing after it from being reached', () => {
+  it('still traces later steps', () => {
     const told = trace([open, denying, binding('limits'), later])
     expect(named(told, 'limits')).toMatchObject({ outcome: 'denied', certainty: 'unknown' })
     expect(named(told, 'later')).toMatchObject({ outcome: 'called' })
@@ -32,7 +32,7 @@ describe('what only may refuse a request', () => {
     expect(told).toMatchObject({ verdict: 'unknown', status: null })
   })
 
-  it('leaves a refusal after it certain, but not its words', () => {
+  it('reports a later certain denial without a status', () => {
     const takesNoDryRun = webhooks('Validating', 'later', { sideEffects: 'Some' })
     const told = traceRequest(
       requestOf({ dryRun: true }),
@@ -42,14 +42,14 @@ describe('what only may refuse a request', () => {
     expect(told).toMatchObject({ verdict: 'denied', status: null })
   })
 
-  it('which is certain ends it as before', () => {
+  it('stops the request if the denial is certain', () => {
     const told = trace([denying, binding('limits'), later])
     expect(named(told, 'later')).toMatchObject({ isNotReached: true })
     expect(told).toMatchObject({ verdict: 'denied', status: { code: 422 } })
   })
 })
 
-describe('what does not match an object that something before may have changed', () => {
+describe('mismatches after an unknown mutation', () => {
   const selector = { matchLabels: { added: 'yes' } }
 
   it.each<[string, readonly KubeObject[]]>([
@@ -74,7 +74,7 @@ describe('what does not match an object that something before may have changed',
       'the object selector of a binding',
       [policy('later'), binding('later', { matchResources: { objectSelector: selector } })],
     ],
-  ])('is unknown by %s', (_name, objects) => {
+  ])('is uncertain for %s', (_name, objects) => {
     expect(named(trace(objects), 'later')?.certainty).toBe('predicted')
     const step = named(trace([open, ...objects]), 'later')
     expect(step?.certainty).toBe('unknown')
@@ -84,7 +84,7 @@ describe('what does not match an object that something before may have changed',
     )
   })
 
-  it('is certain by what has nothing to do with its content', () => {
+  it('is certain if it does not depend on the object', () => {
     const elsewhere = webhooks('Validating', 'later', { namespaceSelector: selector })
     expect(named(trace([open, elsewhere]), 'later')).toMatchObject({
       outcome: 'notMatched',
@@ -93,33 +93,33 @@ describe('what does not match an object that something before may have changed',
   })
 })
 
-describe('a policy without a binding that is known', () => {
+describe('a policy with no known binding', () => {
   const error = { kind: 'denied' as const, message: 'bindings may not be listed' }
 
   it.each<[string, Known, TraceStep['outcome'], RegExp]>([
     ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /has no binding/],
-    ['not read yet', { state: 'loading' }, 'unknown', /still loading/],
-    ['not loaded', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
+    ['loading', { state: 'loading' }, 'unknown', /still loading/],
+    ['unreadable', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
     [
-      'known in part',
+      'partially loaded',
       { state: 'known', items: [], staleSince: null, partial: error },
       'unknown',
       /some bindings could not be loaded/,
     ],
-  ])('where bindings are %s', (_name, bindings, outcome, reason) => {
+  ])('handles bindings that are %s', (_name, bindings, outcome, reason) => {
     const step = named(trace([denying], { ValidatingAdmissionPolicyBinding: bindings }), 'limits')
     expect(step).toMatchObject({ outcome, certainty: outcome === 'unknown' ? 'unknown' : 'predicted' })
     expect(step?.reason).toMatch(reason)
   })
 
-  it('does not match, whatever its bindings, where it takes no such request', () => {
+  it('does not match if its constraints exclude the request', () => {
     const other = policy('limits', { matchConstraints: { resourceRules: [rule({ resources: ['pods'] })] } })
     const told = trace([other], { ValidatingAdmissionPolicyBinding: { state: 'loading' } })
     expect(named(told, 'limits')).toMatchObject({ outcome: 'notMatched', certainty: 'predicted' })
   })
 })
 
-it('the sentences of a failed validation that lets pass do not run into each other', () => {
+it('ends the validation message with a period before the Warn explanation', () => {
   const told = trace([denying, binding('limits', { validationActions: ['Warn'] })])
   expect(named(told, 'limits')?.reason).toBe(
     'no. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.',

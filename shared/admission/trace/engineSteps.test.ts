@@ -81,7 +81,7 @@ test('links a generated native policy to its source', () => {
   ])
 })
 
-test('reads no engine objects unless an engine has a part in the request', () => {
+test('reads no engine objects unless an engine is involved in the request', () => {
   const world = clusterOf([webhooks('Validating', 'other', {}), validating('a', 'false')])
   const kinds: string[] = []
   traceRequest(requestOf(), {

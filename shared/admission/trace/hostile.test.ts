@@ -26,8 +26,8 @@ const kinds = [
   'ValidatingAdmissionPolicyBinding',
 ]
 
-describe('odd shapes do no harm', () => {
-  it.each(kinds)('of a %s', kind => {
+describe('malformed input', () => {
+  it.each(kinds)('tolerates a malformed %s', kind => {
     for (const value of odd) {
       const object = asObject({ kind, metadata: value, spec: value, webhooks: value })
       const deeper = asObject({
@@ -49,7 +49,7 @@ describe('odd shapes do no harm', () => {
     }
   })
 
-  it('of what a world holds', () => {
+  it('tolerates malformed list items', () => {
     for (const value of odd) {
       const items = [asObject(value)]
       const known = Object.fromEntries(
@@ -64,7 +64,7 @@ describe('odd shapes do no harm', () => {
     }
   })
 
-  it('of the object', () => {
+  it('tolerates a malformed request object', () => {
     const objects = [
       policy('p', { validations: [{ expression: 'object.metadata.name == "a"' }] }),
       binding('p'),
@@ -86,7 +86,7 @@ describe('odd shapes do no harm', () => {
     }
   })
 
-  it('of what a webhook answers', () => {
+  it('tolerates a malformed webhook response', () => {
     for (const value of odd) {
       const answer = {
         type: 'answered',
@@ -102,7 +102,7 @@ describe('odd shapes do no harm', () => {
     }
   })
 
-  it('names of the cluster are names, not parts of ours', () => {
+  it('handles policies named after Object.prototype members', () => {
     const names = ['__proto__', 'constructor', 'toString']
     const objects = names.flatMap(name => [
       policy(name, { auditAnnotations: [{ key: name, valueExpression: "'v'" }] }),
@@ -113,13 +113,13 @@ describe('odd shapes do no harm', () => {
   })
 })
 
-describe('what is kept compiled', () => {
+describe('CompiledPolicies', () => {
   const versioned = (resourceVersion: string, expression: string): KubeObject => ({
     ...policy('p', { validations: [{ expression }] }),
     metadata: { name: 'p', uid: 'u', resourceVersion },
   })
 
-  it('is taken for the same uid and version, and made anew for another', () => {
+  it('caches by UID, resource version and server version', () => {
     const compiled = new CompiledPolicies()
     const first = compiled.policy(versioned('1', 'true'), 36)
     expect(compiled.policy(versioned('1', 'true'), 36)).toBe(first)
@@ -127,14 +127,14 @@ describe('what is kept compiled', () => {
     expect(compiled.policy(versioned('1', 'true'), 30)).not.toBe(first)
   })
 
-  it('is that of the object itself where it has no uid', () => {
+  it('caches by identity if the object has no UID', () => {
     const compiled = new CompiledPolicies()
     const object = policy('p')
     expect(compiled.policy(object, 36)).toBe(compiled.policy(object, 36))
     expect(compiled.policy({ ...object }, 36)).not.toBe(compiled.policy(object, 36))
   })
 
-  it('gives the same answer', () => {
+  it('gives the same trace with a warm cache', () => {
     const compiled = new CompiledPolicies()
     const world = worldOf({
       objects: [versioned('1', 'object.data.a == "2"'), binding('p'), namespaceNamed('shop')],

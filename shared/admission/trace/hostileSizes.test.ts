@@ -62,8 +62,8 @@ const errorsOf = ({ steps }: Trace): readonly string[] =>
     expressions.flatMap(({ result }) => (result.type === 'error' ? [result.message] : [])),
   )
 
-describe('so much that it takes long', () => {
-  it('10,000 webhooks', () => {
+describe('very large input', () => {
+  it('traces 10,000 webhooks', () => {
     const conditions = [{ name: 'c', expression: 'object.metadata.name != "b"' }]
     const objects = many(100, at =>
       webhooks(
@@ -79,7 +79,7 @@ describe('so much that it takes long', () => {
     expect(steps.filter(({ webhook }) => webhook !== undefined)).toHaveLength(10_000)
   })
 
-  it('5,000 policies, each with its own expression and binding', () => {
+  it('traces 5,000 policies with distinct expressions and bindings', () => {
     const objects = many(5000, at => [
       policy(`p${at}`, { validations: [{ expression: `object.metadata.name != "x${at}"` }] }),
       binding(`p${at}`),
@@ -91,7 +91,7 @@ describe('so much that it takes long', () => {
     ])
   })
 
-  it('an object of 3 MB, gone through by an expression', () => {
+  it('iterates over a 3 MB object', () => {
     const data = Object.fromEntries(many(30_000, at => [`k${at}`, 'v'.repeat(90)]))
     const found = traced(
       '3 MB',
@@ -101,7 +101,7 @@ describe('so much that it takes long', () => {
     expect(found.verdict).toMatch(/allowed|denied/)
   })
 
-  it('selectors of thousands of expressions', () => {
+  it('matches selectors with thousands of expressions', () => {
     const matchExpressions = many(20_000, at => ({
       key: `k${at}`,
       operator: 'NotIn',
@@ -145,14 +145,14 @@ describe('so much that it takes long', () => {
       [{ name: 'v', expression: '[1, 2, 3, 4, 5, 6, 7, 8, 9]' }],
       `${many(9, at => `variables.v.all(x${at}, `).join('')}true${')'.repeat(9)}`,
     ],
-  ])('%s are cut short, and the policy tells', (name, variables, expression) => {
+  ])('stops evaluating %s and attributes the error to the policy', (name, variables, expression) => {
     const found = traced(name, denying(expression, { variables }))
     expect(found.verdict).toBe('denied')
     expect(errorsOf(found).join()).toMatch(/cost|budget|exceeds the Gatehouse limit/)
     expect(found.steps.find(({ outcome }) => outcome === 'denied')).toMatchObject({ name: 'p' })
   })
 
-  it('a pattern that others would go back and forth in', () => {
+  it('matches a backtracking-prone pattern in time', () => {
     const found = traced(
       'pattern',
       denying('!object.data.a.matches("^(([a-z])+.)+[A-Z]([a-z])+$")'),
@@ -161,7 +161,7 @@ describe('so much that it takes long', () => {
     expect(found.verdict).toMatch(/allowed|denied/)
   })
 
-  it('a megabyte of expression', () => {
+  it('rejects a 1 MB expression', () => {
     for (const expression of [
       '1 + '.repeat(260_000),
       many(100_000, () => 'true').join(' && '),
@@ -174,7 +174,7 @@ describe('so much that it takes long', () => {
   })
 })
 
-describe('so deep that a stack ends', () => {
+describe('deeply nested input', () => {
   const deep = 10_000
 
   it.each([
@@ -184,7 +184,7 @@ describe('so deep that a stack ends', () => {
     ['choices', `${'true ? '.repeat(deep)}true${' : true'.repeat(deep)}`],
     ['calls', `${'size(['.repeat(deep)}${'])'.repeat(deep)} == 1`],
     ['fields', `object${'.a'.repeat(deep)} == 1`],
-  ])('an expression of %s', (name, expression) => {
+  ])('handles an expression with nested %s', (name, expression) => {
     const found = traced(name, denying(expression))
     expect(found.verdict).toMatch(/denied|allowed/)
     expect(found.steps.some(step => step.name === 'p' && step.reason !== '')).toBe(true)
@@ -193,7 +193,7 @@ describe('so deep that a stack ends', () => {
   it.each([
     ['of objects', nested(deep, a => ({ a }))],
     ['of lists', nested(deep, a => [a])],
-  ])('an object %s', (name, data) => {
+  ])('handles data made %s', (name, data) => {
     const objects = [
       ...denying('object == oldObject || object.data != dyn([])'),
       mutatingPolicy('m', '[JSONPatch{op: "add", path: "/data/z", value: object.data}]'),
@@ -226,7 +226,7 @@ describe('so deep that a stack ends', () => {
         { op: 'add', path: '/constructor/prototype/polluted', value: 'x' },
       ],
     ],
-  ])('a patch of a webhook: %s', (name, patch) => {
+  ])('handles an extreme webhook patch: %s', (name, patch) => {
     const found = traced(
       `patch of ${name}`,
       [webhooks('Mutating', 'w', { name: 'h' })],
@@ -240,8 +240,8 @@ describe('so deep that a stack ends', () => {
   })
 })
 
-describe('references that lead to themselves', () => {
-  it('a variable of itself, parameters that are the policy, a policy bound by itself', () => {
+describe('circular references', () => {
+  it('handles circular variables and a policy that is its own parameter', () => {
     const objects = [
       policy('p', {
         paramKind: { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingAdmissionPolicy' },
@@ -256,7 +256,7 @@ describe('references that lead to themselves', () => {
     expect(traced('references', objects).verdict).toMatch(/denied|unknown/)
   })
 
-  it('a published schema that contains itself', () => {
+  it('handles a recursive schema', () => {
     const self: SchemaKnown = {
       state: 'known',
       root: 'a',
@@ -276,7 +276,7 @@ describe('references that lead to themselves', () => {
   })
 })
 
-describe('names and texts that mean something to us', () => {
+describe('special names and characters', () => {
   const names = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', 'valueOf']
   const texts = [
     'a\u0000b',
@@ -324,7 +324,7 @@ describe('names and texts that mean something to us', () => {
     expect(Object.prototype).not.toHaveProperty('x')
   })
 
-  it.each(texts)('%j everywhere', text => {
+  it.each(texts)('handles %j in every field', text => {
     const objects = [
       policy(text, {
         validations: [{ expression: `object.metadata.name == ${JSON.stringify(text)}`, message: text }],
@@ -345,7 +345,7 @@ describe('names and texts that mean something to us', () => {
   })
 })
 
-it('what is nested too deeply for a schema is told', () => {
+it('traces an object that is nested beyond the schema depth limit', () => {
   const found = traced('deep', [], withData(nested(10_000, a => ({ a }))), { schema: () => anything })
   expect(found.steps.length).toBeGreaterThan(0)
 })

@@ -34,7 +34,7 @@ const failure = (name = 'p'): string =>
   `policy '${name}' with binding '${name}-b' denied request: expression '${failing}' resulted in error: no such key: annotations`
 
 describe('mutations', () => {
-  it('change the object, and say where', () => {
+  it('changes the object and records both versions', () => {
     const found = trace([mutatingPolicy('p', addLabel('x'))])
     expect(labelsOf(found)).toEqual({ app: 'x', x: '1' })
     const [step] = found.steps.filter(each => each.phase === 'mutatingPolicy')
@@ -43,7 +43,7 @@ describe('mutations', () => {
     expect(found.objects[step?.change?.before ?? 9]).toMatchObject({ metadata: { labels: { app: 'x' } } })
   })
 
-  it('see what earlier ones of the policy left', () => {
+  it('sees the result of earlier mutations in the policy', () => {
     const mutations = [addLabel('a'), addLabel('b', 'object.metadata.labels.a')].map(expression => ({
       patchType: 'JSONPatch',
       jsonPatch: { expression },
@@ -51,13 +51,13 @@ describe('mutations', () => {
     expect(labelsOf(trace([mutatingPolicy('p', '', { mutations })]))).toEqual({ app: 'x', a: '1', b: '1' })
   })
 
-  it('a failed test changes nothing and is no error', () => {
+  it('treats a failed test operation as a no-op', () => {
     const expression = `[JSONPatch{op: 'test', path: '/data/a', value: '9'}, JSONPatch{op: 'add', path: '/data/b', value: '1'}]`
     const found = trace([mutatingPolicy('p', expression)])
     expect([found.verdict, outcomes(found.steps, 'mutatingPolicy')]).toEqual(['allowed', ['p passed']])
   })
 
-  it('a failing one stops no other; under Ignore what succeeded stays, under Fail the request ends with 403', () => {
+  it('keeps successful mutations under Ignore and fails with 403 under Fail', () => {
     const mutations = [failing, addLabel('ok')].map(expression => ({
       patchType: 'JSONPatch',
       jsonPatch: { expression },
@@ -68,7 +68,7 @@ describe('mutations', () => {
     expect(denied.status).toMatchObject({ code: 403, reason: 'Invalid', message: failure() })
   })
 
-  it('a type that stands in a field of another name is a mismatch', () => {
+  it('rejects a type name that does not match its field', () => {
     const mutations = [
       {
         patchType: 'ApplyConfiguration',
@@ -85,7 +85,7 @@ describe('mutations', () => {
     ["{'b': duration('1s')}", '.data.b: expected map, got &{1s}'],
     ["'a,b'.split(',')", '.data: expected map, got &{[a b]}'],
     ['{1: 2}', 'invalid return type: *dynamic.ObjectVal'],
-  ])('data of %s are no JSON to the server: %s', (data, message) => {
+  ])('rejects the non-JSON data %s with %s', (data, message) => {
     const mutations = [
       { patchType: 'ApplyConfiguration', applyConfiguration: { expression: `Object{data: ${data}}` } },
     ]
@@ -104,7 +104,7 @@ describe('mutations', () => {
     expect([status?.code, status?.message]).toEqual([code, expect.stringContaining(message)])
   })
 
-  it('are skipped where there is no object', () => {
+  it('skips a request without an object', () => {
     const found = trace([mutatingPolicy('p', addLabel('x'))], { operation: 'CONNECT', object: null })
     expect(outcomes(found.steps, 'mutatingPolicy')).toEqual(['p skipped'])
   })
@@ -127,12 +127,12 @@ describe('mutations', () => {
     expect(found.status?.message.slice(0, message?.length)).toBe(message)
   })
 
-  it('what they make of an object that is not given is not known', () => {
+  it('is unknown if no object is provided', () => {
     const found = trace([mutatingPolicy('p', addLabel('x'))], { isObjectKnown: false, object: json({}) })
     expect([found.verdict, outcomes(found.steps, 'mutatingPolicy')]).toEqual(['unknown', ['p unknown']])
   })
 
-  it('never run for a delete', () => {
+  it('does not run for a delete', () => {
     const found = trace([mutatingPolicy('p', addLabel('x'))], {
       operation: 'DELETE',
       verb: 'delete',
@@ -143,8 +143,8 @@ describe('mutations', () => {
   })
 })
 
-describe('one policy after another', () => {
-  it('a label of one satisfies a match condition of the next, but no selector of it', () => {
+describe('multiple policies', () => {
+  it('exposes an added label to later match conditions but not to selectors', () => {
     const first = mutatingPolicy('a', addLabel('env'))
     const condition = { matchConditions: [{ name: 'c', expression: "'env' in object.metadata.labels" }] }
     expect(labelsOf(trace([first, mutatingPolicy('b', addLabel('second'), condition)]))).toMatchObject({
@@ -167,19 +167,19 @@ describe('one policy after another', () => {
     expect(found.assumptions.join()).toContain('does not guarantee an order')
   })
 
-  it('all run though one fails; the first failure is reported', () => {
+  it('runs all policies and reports the first failure', () => {
     const found = trace([mutatingPolicy('a', failing), mutatingPolicy('b', addLabel('x'))])
     expect(outcomes(found.steps, 'mutatingPolicy')).toEqual(['a denied', 'b mutated'])
     expect(found.status?.message).toBe(failure('a'))
   })
 
-  it('webhooks come after policies, and are not called when one of these ended the request', () => {
+  it('skips webhooks after a policy denies the request', () => {
     const found = trace([mutatingPolicy('p', failing), webhooks('Mutating', 'w', { name: 'h' })])
     expect(outcomes(found.steps, 'mutatingWebhook')).toEqual(['h skipped'])
   })
 })
 
-describe('errors of the configuration', () => {
+describe('configuration errors', () => {
   const paramKind = { paramKind: { apiVersion: 'nope.example.com/v1', kind: 'Nope' } }
 
   it('are Forbidden and name no binding', () => {
@@ -191,31 +191,31 @@ describe('errors of the configuration', () => {
     })
   })
 
-  it('are nothing under Ignore', () => {
+  it('are ignored under failurePolicy Ignore', () => {
     expect(
       trace([mutatingPolicy('p', addLabel('x'), { ...paramKind, failurePolicy: 'Ignore' })]).verdict,
     ).toBe('allowed')
   })
 })
 
-describe('the second pass', () => {
+describe('reinvocation', () => {
   const append = patch('replace', '/metadata/labels/app', "object.metadata.labels.app + 'x'")
 
   it.each([
     ['IfNeeded', 'xxx'],
     ['Never', 'xx'],
-  ])('a lone policy under %s leaves %s', (reinvocationPolicy, app) => {
+  ])('a single policy with %s produces %s', (reinvocationPolicy, app) => {
     expect(labelsOf(trace([mutatingPolicy('p', append, { reinvocationPolicy })]))).toEqual({ app })
   })
 
-  it('is made after a mutation that changed nothing, too', () => {
+  it('reinvokes after a no-op mutation', () => {
     const found = trace([mutatingPolicy('p', addLabel('app', "'x'"), { reinvocationPolicy: 'IfNeeded' })])
     expect(found.steps.filter(each => each.phase === 'mutatingPolicy').map(each => each.round)).toEqual([
       0, 1,
     ])
   })
 
-  it('a change of a webhook brings policies back, and one of a policy webhooks', () => {
+  it('reinvokes both policies and webhooks after a change', () => {
     const policy = mutatingPolicy('p', append, { reinvocationPolicy: 'IfNeeded' })
     const hook = webhooks('Mutating', 'w', { name: 'h', reinvocationPolicy: 'IfNeeded' })
     const calls: { readonly round: number }[] = []
@@ -230,7 +230,7 @@ describe('the second pass', () => {
 })
 
 describe('an equivalent version', () => {
-  it('of a built-in kind fails every time', () => {
+  it('always fails to convert for a built-in kind', () => {
     const hpa = { group: 'autoscaling', version: 'v2' }
     const object = json({
       apiVersion: 'autoscaling/v2',
@@ -286,7 +286,7 @@ describe('versions of a custom resource', () => {
     },
   })
 
-  it('one other than that of the request is changed and handed back as the request’s', () => {
+  it('mutates an equivalent version and converts the result back', () => {
     const found = trace([definition, mutatingPolicy('p', addLabel('x'), through('v1'))], request)
     expect(found.objects.at(-1)).toMatchObject({
       apiVersion: 'example.com/v2',
@@ -295,7 +295,7 @@ describe('versions of a custom resource', () => {
     expect(found.steps.find(each => each.phase === 'mutatingPolicy')?.matchedAs).toBe('example.com/v1 things')
   })
 
-  it('two policies through two of them lose the change of the first, which is said', () => {
+  it('drops the first change and reports it if policies match different versions', () => {
     const first = mutatingPolicy('a', addLabel('first'), through('v1'))
     const found = trace([definition, first, mutatingPolicy('b', addLabel('second'), through('v2'))], request)
     expect(labelsOf(found)).toEqual({ z: '1', second: '1' })

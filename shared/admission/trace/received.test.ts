@@ -5,12 +5,12 @@ import { received } from './received.ts'
 const of = (metadata: object, namespace = 'shop') =>
   received(json({ kind: 'Thing', metadata }), requestOf({ namespace })).metadata
 
-it('what is in no namespace names none', () => {
+it('drops the namespace of a cluster-scoped object', () => {
   expect(of({ name: 'a', namespace: 'shop' }, '')).toEqual({ name: 'a' })
   expect(of({ name: 'a', namespace: 'shop' })).toEqual({ name: 'a', namespace: 'shop' })
 })
 
-it('managers that cannot be read count as none, others stay', () => {
+it('drops managedFields only if they are invalid', () => {
   const entry = { manager: 'm', operation: 'Update', fieldsType: 'FieldsV1', fieldsV1: {} }
   expect(of({ managedFields: [entry] })).toEqual({ managedFields: [entry] })
   expect(of({ managedFields: [entry, { ...entry, operation: 'Guess' }] })).toEqual({})

@@ -5,7 +5,7 @@ import { recordingWorld } from './recording.ts'
 const pods = { group: '', version: 'v1', kind: 'Pod', namespace: 'shop', name: '' }
 const error = { kind: 'denied', message: 'No permission to list pods.' } as const
 
-it('what is loading is wished for, once', () => {
+it('records each loading dependency once', () => {
   const { world, wishes, gaps } = recordingWorld(
     worldOf({ known: { Pod: { state: 'loading' } }, schema: () => ({ state: 'loading' }) }),
   )
@@ -21,7 +21,7 @@ it('what is loading is wished for, once', () => {
   expect(gaps()).toEqual([])
 })
 
-it('questions without an answer are wished for, those of users with other extras apart', () => {
+it('records pending authorization checks separately for different user extras', () => {
   const { world, wishes } = recordingWorld(worldOf({ authorize: () => undefined }))
   for (const extra of [new Map([['a', ['1']]]), new Map([['a', ['2']]]), new Map([['a', ['2']]])])
     world.authorize({
@@ -33,14 +33,14 @@ it('questions without an answer are wished for, those of users with other extras
   expect(wishes()).toHaveLength(2)
 })
 
-it('what cannot be read is a gap', () => {
+it('records unreadable objects as a gap', () => {
   const { world, gaps, wishes } = recordingWorld(worldOf({ known: { Pod: { state: 'unreadable', error } } }))
   world.objects(pods)
   world.objects(pods)
   expect([gaps(), wishes()]).toEqual([[error], []])
 })
 
-it('an object that is there is no gap, though others may be missing', () => {
+it('records a gap for a partial list only if the named object is missing', () => {
   const items = [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' } }]
   const { world, gaps } = recordingWorld(
     worldOf({ known: { Pod: { state: 'known', items, staleSince: null, partial: error } } }),

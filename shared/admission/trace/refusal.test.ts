@@ -25,7 +25,7 @@ const refusal = (comparison?: ExpressionTrace['comparison']): TraceStep =>
   })
 const of = (...steps: readonly TraceStep[]) => openRefusal({ verdict: 'unknown', steps })
 
-describe('a refusal that something before may prevent', () => {
+describe('findPossibleDenial', () => {
   it.each([
     [{ left: '70', operator: '<=', right: '12' }, '70 > 12'],
     [{ left: '7', operator: '>=', right: '9' }, '7 < 9'],
@@ -36,17 +36,17 @@ describe('a refusal that something before may prevent', () => {
     expect(of(webhook, refusal(comparison))).toMatchObject({ values, unless: ['w.x'] })
   })
 
-  it('names each of what may change the object once', () => {
+  it('lists each possible mutator once', () => {
     const policy = step({ phase: 'mutatingPolicy', name: 'p', outcome: 'unknown', certainty: 'unknown' })
     expect(of(policy, webhook, { ...webhook, round: 1 }, refusal())?.unless).toEqual(['p', 'w.x'])
   })
 })
 
 it.each<[string, readonly TraceStep[]]>([
-  ['nothing before is open', [step({}), refusal()]],
-  ['what is open comes after', [refusal(), webhook]],
-  ['nothing refuses', [webhook, step({})]],
-  ['it is certain', [webhook, { ...refusal(), certainty: 'predicted' }]],
-])('none where %s', (_name, steps) => {
+  ['no earlier mutation is unknown', [step({}), refusal()]],
+  ['the unknown mutation comes later', [refusal(), webhook]],
+  ['no step denies', [webhook, step({})]],
+  ['the denial is certain', [webhook, { ...refusal(), certainty: 'predicted' }]],
+])('returns null if %s', (_name, steps) => {
   expect(of(...steps)).toBeNull()
 })

@@ -28,13 +28,13 @@ function trace({ objects, known = {}, hook = {} }: Given): Trace {
 }
 const stepOf = (told: Trace) => told.steps.find(({ webhook }) => webhook !== undefined)
 
-describe('the call of a webhook behind a Service', () => {
+describe('a webhook backed by a Service', () => {
   it.each<[string, readonly KubeObject[], string]>([
-    ['that is not there', [], 'service "s" not found'],
+    ['that does not exist', [], 'service "s" not found'],
     ['without the port', [service({ ports: [{ port: 8443 }] })], 'no service port 443 found for service "s"'],
     ['without slices', [service()], 'no endpoints available for service "s"'],
     ['without a ready endpoint', [service(), slice(false)], 'no endpoints available for service "s"'],
-  ])('%s is predicted to fail', (_name, objects, why) => {
+  ])('predicts a failure for a Service %s', (_name, objects, why) => {
     const told = trace({ objects })
     const text = `failed calling webhook "h0.w.example.com": failed to call webhook: Post "https://s.ops.svc:443/v?timeout=10s": ${why}`
     expect(stepOf(told)).toMatchObject({ outcome: 'denied', certainty: 'predicted', reason: text })
@@ -42,7 +42,7 @@ describe('the call of a webhook behind a Service', () => {
     expect(told.assumptions.join(' ')).toMatch(/fail while Service ops\/s /)
   })
 
-  it('is ignored by its failure policy, which is as certain', () => {
+  it('predicts an ignored failure under failurePolicy Ignore', () => {
     const told = trace({ objects: [service()], hook: { failurePolicy: 'Ignore' } })
     expect(stepOf(told)).toMatchObject({ outcome: 'error', certainty: 'predicted' })
     expect(told.verdict).toBe('allowed')
@@ -51,24 +51,24 @@ describe('the call of a webhook behind a Service', () => {
   it.each<[string, Given]>([
     ['an endpoint is ready', { objects: [service(), slice(true)] }],
     [
-      'it names a host outside',
+      'the Service is an ExternalName',
       { objects: [service({ type: 'ExternalName', externalName: 'x.example.com', ports: [{ port: 443 }] })] },
     ],
     [
-      'slices may not be read',
+      'slices are unreadable',
       { objects: [service()], known: { EndpointSlice: { state: 'unreadable', error } } },
     ],
-    ['slices are not read yet', { objects: [service()], known: { EndpointSlice: { state: 'loading' } } }],
+    ['slices are loading', { objects: [service()], known: { EndpointSlice: { state: 'loading' } } }],
     ['slices are not served', { objects: [service()], known: { EndpointSlice: { state: 'notServed' } } }],
     [
-      'slices are known in part',
+      'slices are partially loaded',
       {
         objects: [service()],
         known: { EndpointSlice: { state: 'known', items: [], staleSince: null, partial: error } },
       },
     ],
-    ['Services may not be read', { objects: [], known: { Service: { state: 'unreadable', error } } }],
-  ])('is unknown where %s', (_name, given) => {
+    ['Services are unreadable', { objects: [], known: { Service: { state: 'unreadable', error } } }],
+  ])('is unknown if %s', (_name, given) => {
     const told = trace(given)
     expect(stepOf(told)).toMatchObject({ outcome: 'called', certainty: 'unknown' })
     expect(told.gaps).toEqual([])

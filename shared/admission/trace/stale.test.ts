@@ -20,7 +20,7 @@ const request = {
   isObjectKnown: true,
 } as const
 
-it('a trace of what is not current says since when, and what', () => {
+it('reports which kinds are stale and since when', () => {
   const stale = { state: 'known', items: [], staleSince: since } as const
   const trace = traceRequest(request, worldOf({ known: { ValidatingAdmissionPolicy: stale } }))
   expect(trace.staleSince).toBe(since)
@@ -29,13 +29,13 @@ it('a trace of what is not current says since when, and what', () => {
   )
 })
 
-it('a trace of what is current says nothing of it', () => {
+it('omits the warning for current data', () => {
   const trace = traceRequest(request, worldOf())
   expect('staleSince' in trace).toBe(false)
   expect(trace.assumptions.join(' ')).not.toContain('connection')
 })
 
-it('of many kinds a few are named, and the earliest time counts', () => {
+it('lists the first few kinds and the earliest time', () => {
   const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, at) => [kind, since + at * 1000]))
   expect(staleText(kinds)).toBe(
     'Connection lost. Data for A, B, C, D and 2 more kinds is from 2026-03-01 17:03:22 UTC and may be out of date.',

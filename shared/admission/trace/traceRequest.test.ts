@@ -24,25 +24,25 @@ const trace = (objects: readonly KubeObject[], request: Partial<TraceRequest> = 
 const error: AppErrorBody = { kind: 'denied', message: 'You may not list webhook configurations.' }
 
 describe('the verdict', () => {
-  it('is allowed where nothing is in the way', () => {
+  it('is allowed if no step denies the request', () => {
     const found = trace([])
     expect([found.verdict, found.status, found.gaps, found.wishes]).toEqual(['allowed', null, [], []])
   })
 
-  it('is incomplete where what could change it may not be read', () => {
+  it('is incomplete if relevant objects are unreadable', () => {
     const known = { MutatingWebhookConfiguration: { state: 'unreadable', error } } as const
     expect(trace([], {}, { known })).toMatchObject({ verdict: 'incomplete', gaps: [error] })
     const denying = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
     expect(trace(denying, {}, { known }).verdict).toBe('incomplete')
   })
 
-  it('is denied for sure where the gap comes after the denial', () => {
+  it('is denied if the gap comes after the denial', () => {
     const known = { ValidatingWebhookConfiguration: { state: 'unreadable', error } } as const
     const denying = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
     expect(trace(denying, {}, { known }).verdict).toBe('denied')
   })
 
-  it('waits for what is being read', () => {
+  it('is incomplete while objects are loading', () => {
     const found = trace([], {}, { known: { ValidatingAdmissionPolicy: { state: 'loading' } } })
     expect([found.verdict, found.wishes]).toEqual([
       'incomplete',
@@ -61,7 +61,7 @@ describe('the verdict', () => {
     ])
   })
 
-  it('is unknown where the schema is not there yet, and names it', () => {
+  it('is unknown while the schema is loading and lists it as a dependency', () => {
     const found = trace([], {}, { schema: () => ({ state: 'loading' }) })
     expect(found.verdict).toBe('unknown')
     expect(found.wishes).toContainEqual({
@@ -77,7 +77,7 @@ const namespaces = {
 }
 
 describe('between the mutating and the validating chain', () => {
-  it('a Namespace gets its finalizer and the label with its name', () => {
+  it('adds the finalizer and name label to a new Namespace', () => {
     const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata: { generateName: 'gen-' } })
     const found = trace([], { ...namespaces, name: '', namespace: '', object })
     expect(found.objects.at(-1)).toMatchObject({
@@ -87,7 +87,7 @@ describe('between the mutating and the validating chain', () => {
     expect(found.assumptions.join()).toContain('the last five characters')
   })
 
-  it('a Namespace that is written keeps its finalizers', () => {
+  it('keeps the finalizers of an updated Namespace', () => {
     const metadata = { name: 'shop', labels: { 'kubernetes.io/metadata.name': 'shop' } }
     const oldObject = json({
       apiVersion: 'v1',
@@ -100,7 +100,7 @@ describe('between the mutating and the validating chain', () => {
     expect(found.objects.at(-1)).toMatchObject({ spec: { finalizers: ['kubernetes', 'x/y'] } })
   })
 
-  it('the delete of a Job that says nothing of its pods is warned of', () => {
+  it('warns about deleting a Job without a propagation policy', () => {
     const job = {
       resource: { group: 'batch', version: 'v1', resource: 'jobs' },
       kind: { group: 'batch', version: 'v1', kind: 'Job' },
@@ -131,7 +131,7 @@ describe('kinds', () => {
     kind: { group: 'metrics.example.com', version: 'v1', kind: 'Sample' },
   }
 
-  it('of an API server of its own are not checked, which is said', () => {
+  it('reports that aggregated kinds are not validated', () => {
     const found = trace([], metrics, {
       served: [...served, info('metrics.example.com/v1', 'samples', 'Sample')],
     })
@@ -139,7 +139,7 @@ describe('kinds', () => {
     expect(found.assumptions.join()).toContain('Sample is served by an aggregated API server')
   })
 
-  it('of admission itself are checked as they are written', () => {
+  it('validates webhook configurations', () => {
     const configuration = webhooks('Validating', 'w', { name: 'foo' })
     const group = { group: 'admissionregistration.k8s.io', version: 'v1' }
     const found = trace([], {
@@ -155,7 +155,7 @@ describe('kinds', () => {
     })
   })
 
-  it('of a subresource of a custom resource are those of the subresource', () => {
+  it('uses the subresource kind for a custom resource’s subresource', () => {
     const scale = {
       resource: { group: 'example.com', version: 'v2', resource: 'things' },
       kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
@@ -180,7 +180,7 @@ describe('kinds', () => {
   })
 })
 
-describe('a configuration that is written', () => {
+describe('writing a webhook configuration', () => {
   const written = (name: string) => {
     const { webhooks: _, ...object } = webhooks('Validating', name)
     return trace([], {
@@ -196,25 +196,25 @@ describe('a configuration that is written', () => {
     })
   }
 
-  it('is in no namespace whatever it says', () => {
+  it('drops the namespace', () => {
     const found = written('w')
     expect([found.verdict, found.objects.at(-1)?.metadata]).toEqual(['allowed', { name: 'w' }])
   })
 
-  it('is warned of where its name is one for files', () => {
+  it('warns about a name reserved for static manifests', () => {
     expect(written('w').warnings).toEqual([])
     expect(written('w.static.k8s.io').warnings).toEqual([
       expect.stringContaining('reserved for static manifest-based configurations'),
     ])
   })
 
-  it('needs a name as any object does', () => {
+  it('requires a valid name', () => {
     expect(written('').status?.message).toContain('metadata.name: Required value')
     expect(written('Upper').status?.message).toContain('metadata.name: Invalid value: "Upper"')
   })
 })
 
-it('a request in a deprecated version is warned of', () => {
+it('warns about a deprecated version', () => {
   const definition: KubeObject = {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',

@@ -39,8 +39,8 @@ function outcome(
   return [found.verdict, found.status?.code ?? 0, found.status?.message ?? found.warnings.join('|')]
 }
 
-describe('what a validation says', () => {
-  it('is told with the code, reason and text of the server', () => {
+describe('validation results', () => {
+  it('denies with the API server’s code, reason and message', () => {
     const found = trace([policy('p', validating('size(object.data) > 1')), binding('p')])
     expect(found.verdict).toBe('denied')
     expect(found.status).toMatchObject({
@@ -90,7 +90,7 @@ describe('what a validation says', () => {
     )
   })
 
-  it('a variable that asks the authorizer fails in a message', () => {
+  it('falls back to the static message if a message variable uses the authorizer', () => {
     const spec = {
       variables: [{ name: 'may', expression: "authorizer.path('/x').check('get').allowed()" }],
       ...validating({ expression: 'false', message: 'm', messageExpression: 'string(variables.may)' }),
@@ -115,7 +115,7 @@ describe('failurePolicy and actions', () => {
     expect(outcome(validating(failing, { failurePolicy }), { validationActions })).toEqual(expected)
   })
 
-  it('Audit writes the failure down', () => {
+  it('records the failure in an audit annotation', () => {
     const objects = [policy('p', validating('false')), binding('p', { validationActions: ['Warn', 'Audit'] })]
     const found = trace(objects)
     expect(found.auditAnnotations).toEqual({
@@ -125,7 +125,7 @@ describe('failurePolicy and actions', () => {
     expect(outcomes(found.steps, 'validatingPolicy')).toEqual(['p warned'])
   })
 
-  it('a policy that is allowed and one that is ignored are told apart', () => {
+  it('distinguishes passed, audited and ignored results', () => {
     const steps = (spec: object, actions: readonly string[]) =>
       outcomes(
         trace([policy('p', spec), binding('p', { validationActions: actions })]).steps,
@@ -136,7 +136,7 @@ describe('failurePolicy and actions', () => {
     expect(steps(validating(failing, { failurePolicy: 'Ignore' }), ['Deny'])).toEqual(['p error'])
   })
 
-  it('of several denials the first by name is told, and that the order is not specified', () => {
+  it('reports the first denial by name and notes that the order is unspecified', () => {
     const found = trace([
       policy('b', validating('false')),
       binding('b'),
@@ -161,7 +161,7 @@ describe('match conditions', () => {
     expect(outcome(validating('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
   })
 
-  it('an error of one obeys the actions', () => {
+  it('applies validationActions to a condition error', () => {
     const spec = validating('true', { matchConditions: [{ name: 'c', expression: failing }] })
     expect(outcome(spec, { validationActions: ['Warn'] })).toEqual([
       'allowed',
@@ -170,7 +170,7 @@ describe('match conditions', () => {
     ])
   })
 
-  it('a false one is named', () => {
+  it('names the false condition', () => {
     const matchConditions = [{ name: 'only-web', expression: 'object.metadata.labels.app == "web"' }]
     const [step] = trace([policy('p', validating('false', { matchConditions })), binding('p')]).steps.filter(
       each => each.phase === 'validatingPolicy',
@@ -208,33 +208,33 @@ const anyRule = {
 describe('parameters', () => {
   it.each([
     ['without paramKind a reference is ignored', validating('true'), paramRef({ name: 'x' }), 'allowed'],
-    ['without a reference they are null', validating('params == null', takesParams), {}, 'allowed'],
+    ['params is null without a paramRef', validating('params == null', takesParams), {}, 'allowed'],
     [
-      'of the namespace of the request',
+      'defaults to the request namespace',
       validating("params.data.x == '1'", takesParams),
       paramRef({ name: 'one' }),
       'allowed',
     ],
     [
-      'of a namespace that is named',
+      'uses an explicit namespace',
       validating("params.data.x == '2'", takesParams),
       paramRef({ name: 'one', namespace: 'other' }),
       'allowed',
     ],
     [
-      'all that a selector finds have to pass',
+      'requires every selected parameter to pass',
       validating("params.data.x == '1'", takesParams),
       paramRef({ selector: {} }),
       'denied',
     ],
     [
-      'by a selector',
+      'filters by selector',
       validating("params.data.x == '1'", takesParams),
       paramRef({ selector: { matchLabels: { only: 'one' } } }),
       'allowed',
     ],
     [
-      'that are not there let pass under Allow',
+      'allows missing parameters under Allow',
       validating('false', takesParams),
       { paramRef: { name: 'none', parameterNotFoundAction: 'Allow' } },
       'allowed',
@@ -251,7 +251,7 @@ describe('parameters', () => {
   it.each([
     ['Fail', ['denied', 422, notFound]],
     ['Ignore', ['allowed', 0, '']],
-  ])('that are not there, under %s and whatever the actions', (failurePolicy, expected) => {
+  ])('handles missing parameters under %s regardless of validationActions', (failurePolicy, expected) => {
     expect(
       outcome(validating('true', { ...takesParams, failurePolicy }), {
         ...paramRef({ name: 'none' }),
@@ -279,14 +279,14 @@ describe('parameters', () => {
       paramRef({ name: 'x', selector: {} }),
       'paramRef.name and paramRef.selector are mutually exclusive',
     ],
-    ['neither', takesParams, paramRef({}), 'one of name or selector must be provided'],
-  ])('%s is an error of the configuration', (_rule, kind, bound, message) => {
+    ['an empty paramRef', takesParams, paramRef({}), 'one of name or selector must be provided'],
+  ])('reports %s as a configuration error', (_rule, kind, bound, message) => {
     const [verdict, code, text] = outcome(validating('true', kind), bound)
     expect([verdict, code]).toEqual(['denied', 422])
     expect(text).toContain(message)
   })
 
-  it('of a namespaced kind need a namespace', () => {
+  it('requires a namespace for a namespaced kind', () => {
     const [, , message] = outcome(
       validating('true', { ...takesParams, ...anyRule }),
       paramRef({ name: 'x' }),
@@ -297,12 +297,12 @@ describe('parameters', () => {
     )
   })
 
-  it('of a kind whose group could not be discovered are not known', () => {
+  it('is unknown if discovery failed for the kind’s group', () => {
     const spec = validating('true', { paramKind: { apiVersion: 'broken.example.com/v1', kind: 'X' } })
     expect(outcome(spec, paramRef({ name: 'x' }))[0]).toBe('unknown')
   })
 
-  it('that are being read are wished for', () => {
+  it('lists loading parameters as a dependency', () => {
     const objects = [
       policy('p', validating('true', { paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' } })),
       binding('p', paramRef({ name: 'x' })),
@@ -346,21 +346,21 @@ describe('audit annotations', () => {
   it.each([
     ['Fail', 'denied'],
     ['Ignore', 'allowed'],
-  ])('an error under %s: %s, whatever the actions', (failurePolicy, verdict) => {
+  ])('an error under %s is %s regardless of validationActions', (failurePolicy, verdict) => {
     expect(
       outcome(annotating('string(object.data.none)', { failurePolicy }), { validationActions: ['Audit'] })[0],
     ).toBe(verdict)
   })
 })
 
-describe('what is around a policy', () => {
-  it('does nothing without a binding, and a binding nothing without its policy', () => {
+describe('evaluation context', () => {
+  it('ignores unbound policies and orphaned bindings', () => {
     expect(
       outcomes(trace([policy('p', validating('false')), binding('other')]).steps, 'validatingPolicy'),
     ).toEqual(['p notMatched'])
   })
 
-  it('a missing namespace ends the request with 404, whatever the failure policy', () => {
+  it('fails with 404 for a missing namespace regardless of failurePolicy', () => {
     const found = traceRequest(
       requestOf({ namespace: 'gone', user: { username: 'x', groups: [] } }),
       worldOf({ objects: [policy('p', validating('true', { failurePolicy: 'Ignore' })), binding('p')] }),
@@ -368,7 +368,7 @@ describe('what is around a policy', () => {
     expect(found.status).toMatchObject({ code: 404, message: 'namespaces "gone" not found' })
   })
 
-  it('a Namespace does not see itself', () => {
+  it('sets namespaceObject to null for a Namespace', () => {
     const request = {
       resource: { group: '', version: 'v1', resource: 'namespaces' },
       kind: { group: '', version: 'v1', kind: 'Namespace' },
@@ -379,11 +379,11 @@ describe('what is around a policy', () => {
     expect(outcome(validating('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
   })
 
-  it('the namespace is there for validations', () => {
+  it('provides namespaceObject to validations', () => {
     expect(outcome(validating("namespaceObject.metadata.name == 'shop'"))[0]).toBe('allowed')
   })
 
-  it('an authorizer that has no answer yet is asked for one', () => {
+  it('lists a pending authorizer check as a dependency', () => {
     const objects = [
       policy('p', validating("authorizer.group('apps').resource('deployments').check('delete').allowed()")),
       binding('p'),
@@ -402,14 +402,14 @@ describe('what is around a policy', () => {
     expect(found.wishes).toContainEqual(expect.objectContaining({ type: 'authorization' }))
   })
 
-  it('three checks of the authorizer are too dear for one expression', () => {
+  it('exceeds the cost limit with three authorizer checks', () => {
     const check = "authorizer.group('apps').resource('deployments').check('get').allowed()"
     const [, code, message] = outcome(validating(`[${check}, ${check}, ${check}].all(x, x)`))
     expect(code).toBe(422)
     expect(message).toContain('actual cost limit exceeded')
   })
 
-  it('a collection that is deleted has no name', () => {
+  it('uses the name Unknown for deletecollection', () => {
     const request = {
       operation: 'DELETE' as const,
       verb: 'deletecollection',
@@ -422,7 +422,7 @@ describe('what is around a policy', () => {
     )
   })
 
-  it('a generated name is there for validating policies', () => {
+  it('provides the generated name to validating policies', () => {
     const object = json({
       apiVersion: 'v1',
       kind: 'ConfigMap',
@@ -437,7 +437,7 @@ describe('what is around a policy', () => {
     ).toBe('allowed')
   })
 
-  it('an object that is not given leaves unknown what depends on it, and nothing else', () => {
+  it('marks only object-dependent validations unknown without an object', () => {
     const unknown = { isObjectKnown: false, object: json({}) }
     const steps = (expression: string) =>
       outcomes(trace([policy('p', validating(expression)), binding('p')], unknown).steps, 'validatingPolicy')
@@ -445,13 +445,13 @@ describe('what is around a policy', () => {
     expect(steps("request.operation == 'DELETE'")).toEqual(['p denied'])
   })
 
-  it('policies that may not be read make the answer incomplete', () => {
+  it('is incomplete if policies are unreadable', () => {
     const error = { kind: 'denied', message: 'No permission to list policies.' } as const
     const found = trace([], {}, { known: { ValidatingAdmissionPolicy: { state: 'unreadable', error } } })
     expect([found.verdict, found.gaps]).toEqual(['incomplete', [error]])
   })
 
-  it('odd shapes do no harm', () => {
+  it('tolerates a malformed policy', () => {
     const odd = {
       apiVersion: 'x',
       kind: 'ValidatingAdmissionPolicy',

@@ -7,22 +7,22 @@ const sent = (...texts: readonly string[]): readonly string[] => {
   return warnings.sent
 }
 
-it('each is sent once, and none that is empty', () => {
+it('drops duplicate and empty warnings', () => {
   expect(sent('a', 'b', 'a', '')).toEqual(['a', 'b'])
 })
 
-it('one with a line break cannot be sent', () => {
+it('drops a warning with a line break', () => {
   expect(sent('a\nb', 'c')).toEqual(['c'])
 })
 
-it('all are cut when they are too long together, as are later ones until the limit is met', () => {
+it('truncates all warnings once the total limit is exceeded', () => {
   const long = (letter: string): string => letter.repeat(3000)
   expect(sent(long('a'), long('b'), long('c'))).toEqual(['a', 'b', 'c'].map(letter => letter.repeat(256)))
   const many = Array.from({ length: 30 }, (_, at) => String.fromCharCode(97 + (at % 26)).repeat(300 + at))
   expect(sent(...many)).toHaveLength(16)
 })
 
-it('characters are counted, not their halves', () => {
+it('counts code points instead of UTF-16 units', () => {
   expect(sent('😀'.repeat(4096))).toHaveLength(1)
   expect(sent('😀'.repeat(4097))).toEqual(['😀'.repeat(256)])
 })

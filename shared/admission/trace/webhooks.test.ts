@@ -30,13 +30,13 @@ function trace(
 
 const named = (name: string, over: object = {}): object => ({ name, ...over })
 
-describe('an answer', () => {
+describe('webhook responses', () => {
   it.each([
     [undefined, 400, 'admission webhook "a" denied the request without explanation'],
     [{ code: 403, message: 'm' }, 403, 'admission webhook "a" denied the request: m'],
     [{ code: 200, message: 'm' }, 400, 'admission webhook "a" denied the request: m'],
     [{ reason: 'Teapot' }, 400, 'admission webhook "a" denied the request: Teapot'],
-  ])('that denies with %j ends the request, whatever the failure policy', (status, code, message) => {
+  ])('denies with status %j regardless of failurePolicy', (status, code, message) => {
     const answer: WebhookAnswer = {
       type: 'answered',
       allowed: false,
@@ -48,7 +48,7 @@ describe('an answer', () => {
     }
   })
 
-  it('brings warnings and audit annotations', () => {
+  it('records warnings and audit annotations', () => {
     const a: WebhookAnswer = { ...allow, warnings: ['w'], auditAnnotations: { k: 'v' } }
     const found = trace([webhooks('Validating', 'w', named('a'))], { a })
     expect([found.verdict, found.warnings, found.auditAnnotations]).toEqual([
@@ -59,7 +59,7 @@ describe('an answer', () => {
   })
 })
 
-describe('a call that fails', () => {
+describe('call failures', () => {
   const text =
     'Internal error occurred: failed calling webhook "a": failed to call webhook: Post "https://x": connection refused'
 
@@ -71,7 +71,7 @@ describe('a call that fails', () => {
     ])
   })
 
-  it('is noted in the audit log under Ignore: mutating webhooks by their place among all, validating among those that match', () => {
+  it('indexes failed-open annotations among all mutating but only matching validating webhooks', () => {
     const other = named('b', { rules: [] })
     const ignoring = named('a', { failurePolicy: 'Ignore' })
     const mutating = trace([webhooks('Mutating', 'w', other, ignoring)], { a: unreachable })
@@ -85,7 +85,7 @@ describe('a call that fails', () => {
     expect(outcomes(validating.steps, 'validatingWebhook')).toEqual(['b notMatched', 'a error'])
   })
 
-  it('is one where no version of the review is known', () => {
+  it('fails if no AdmissionReview version is supported', () => {
     const found = trace([webhooks('Validating', 'w', named('a', { admissionReviewVersions: ['v9'] }))], {
       a: allow,
     })
@@ -119,7 +119,7 @@ describe('match conditions', () => {
       })
   })
 
-  it('of a validating webhook reject before any webhook is called', () => {
+  it('a validating webhook’s condition error rejects before any webhook is called', () => {
     const matchConditions = [{ name: 'c', expression: missing }]
     const found = trace([webhooks('Validating', 'w', named('a'), named('b', { matchConditions }))], {
       a: allow,
@@ -131,7 +131,7 @@ describe('match conditions', () => {
 
 describe('a dry run', () => {
   it.each(['Some', 'Unknown', undefined])(
-    'is refused for side effects %s, whatever the failure policy, once the webhook matches',
+    'is rejected by a matching webhook with sideEffects %s regardless of failurePolicy',
     sideEffects => {
       const hook = named('a', { sideEffects, failurePolicy: 'Ignore' })
       const found = trace([webhooks('Validating', 'w', hook)], { a: allow }, { dryRun: true })
@@ -146,7 +146,7 @@ describe('a dry run', () => {
     },
   )
 
-  it('calls webhooks that have none', () => {
+  it('calls webhooks without side effects', () => {
     expect(
       trace(
         [webhooks('Validating', 'w', named('a', { sideEffects: 'NoneOnDryRun' }))],
@@ -158,7 +158,7 @@ describe('a dry run', () => {
 })
 
 describe('patches', () => {
-  it('change the object for what follows, and are written down', () => {
+  it('are visible to later webhooks and recorded in the trace', () => {
     const found = trace(
       [webhooks('Mutating', 'w', named('a'), named('b')), webhooks('Validating', 'v', named('c'))],
       { a: patching(label('x')), b: allow, c: allow },
@@ -186,7 +186,7 @@ describe('patches', () => {
     expect(found.status?.code ?? 0).toBe(code)
   })
 
-  it('of a delete end it', () => {
+  it('fail a delete request', () => {
     const found = trace(
       [webhooks('Mutating', 'w', named('a', { failurePolicy: 'Ignore' }))],
       { a: patching(label('x')) },
@@ -202,21 +202,26 @@ describe('reinvocation', () => {
   const again = { reinvocationPolicy: 'IfNeeded' }
   it.each([
     [
-      'a change makes earlier ones due',
+      'reinvokes earlier webhooks after a change',
       [named('a', again), named('b', again)],
       { a: allow, b: patching(label('x')) },
       ['a 0', 'b 0', 'a 1'],
     ],
-    ['never one by its own change', [named('a', again)], { a: patching(label('x')) }, ['a 0']],
+    [
+      'does not reinvoke a webhook for its own change',
+      [named('a', again)],
+      { a: patching(label('x')) },
+      ['a 0'],
+    ],
     ['Never is called once', [named('a'), named('b')], { a: allow, b: patching(label('x')) }, ['a 0', 'b 0']],
     [
-      'a patch that changes nothing makes none due',
+      'does not reinvoke after a no-op patch',
       [named('a', again), named('b')],
       { a: allow, b: patching(label('app', 'x')) },
       ['a 0', 'b 0'],
     ],
     [
-      'none is called for the first time in the second pass',
+      'does not call new webhooks in the second pass',
       [
         named('a', {
           ...again,
@@ -228,7 +233,7 @@ describe('reinvocation', () => {
       ['b 0'],
     ],
     [
-      'a change in the second pass makes no third',
+      'never runs a third pass',
       [named('a', again), named('b', again)],
       { a: patching({ op: 'replace', path: '/data/a', value: '2' }), b: patching(label('x')) },
       ['a 0', 'b 0', 'a 1'],
@@ -237,14 +242,14 @@ describe('reinvocation', () => {
     expect(trace([webhooks('Mutating', 'w', ...hooks)], answers).calls).toEqual(calls)
   })
 
-  it('goes by name of the configuration, then by place', () => {
+  it('orders webhooks by configuration name, then position', () => {
     const objects = [webhooks('Mutating', 'b', named('1'), named('2')), webhooks('Mutating', 'a', named('3'))]
     expect(trace(objects, { 1: allow, 2: allow, 3: allow }).calls).toEqual(['3 0', '1 0', '2 0'])
   })
 })
 
-describe('a webhook whose answer is not known', () => {
-  it('leaves the verdict open and says what may follow', () => {
+describe('unknown responses', () => {
+  it('reports an unknown verdict and the possible outcomes', () => {
     const found = trace([webhooks('Validating', 'w', named('a'))])
     expect([found.verdict, found.status]).toEqual(['unknown', null])
     const [step] = found.steps.filter(each => each.phase === 'validatingWebhook')
@@ -261,7 +266,7 @@ describe('a webhook whose answer is not known', () => {
     ])
   })
 
-  it('ends the request with 504 where it and those before it take more time than a request has', () => {
+  it('adds a 504 outcome if the combined timeouts exceed the request timeout', () => {
     const slow = (name: string, timeoutSeconds: number) => named(name, { timeoutSeconds })
     const found = trace([
       webhooks('Mutating', 'm', slow('a', 12), slow('b', 12)),
@@ -271,7 +276,7 @@ describe('a webhook whose answer is not known', () => {
     expect(late.map(({ webhook }) => webhook)).toEqual(['d', 'e'])
   })
 
-  it('makes what depends on the object uncertain when it may change it, and nothing else', () => {
+  it('makes only content-dependent steps uncertain', () => {
     const denying = (rest: object) =>
       trace(
         [
@@ -290,14 +295,14 @@ describe('a webhook whose answer is not known', () => {
     )
   })
 
-  it('does not keep another from denying for sure', () => {
+  it('still reports a certain denial by another webhook', () => {
     const b: WebhookAnswer = { type: 'answered', allowed: false }
     expect(trace([webhooks('Validating', 'w', named('a'), named('b'))], { b }).verdict).toBe('denied')
   })
 })
 
-describe('what ends a request', () => {
-  it('keeps later webhooks from being called, which are told as not reached', () => {
+describe('denied requests', () => {
+  it('marks later webhooks as not reached', () => {
     const a: WebhookAnswer = { type: 'answered', allowed: false }
     const found = trace(
       [
@@ -316,7 +321,7 @@ describe('what ends a request', () => {
     )
   })
 
-  it('is the lack of a right before all else', () => {
+  it('checks authorization first', () => {
     const found = traceRequest(
       requestOf(),
       worldOf({
@@ -328,7 +333,7 @@ describe('what ends a request', () => {
     expect(outcomes(found.steps, 'mutatingWebhook')).toEqual(['a skipped'])
   })
 
-  it('a connection cannot be tried by a dry run', () => {
+  it('rejects a dry-run CONNECT', () => {
     const found = trace(
       [],
       {},

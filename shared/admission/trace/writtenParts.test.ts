@@ -63,7 +63,7 @@ function trace(objects: readonly KubeObject[], over: Partial<TraceRequest>, more
   return traceRequest(requestOf({ ...request, ...over }), worldOf({ ...parts, ...more, objects: all }))
 }
 
-it('a webhook’s patch is followed by the defaults of the version that it was given, and by no others', () => {
+it('applies only the defaults of the webhook’s matched version after a patch', () => {
   const patched = (path: string, op = 'add'): Parts => ({
     answers: {
       'h0.m.example.com': { type: 'answered', allowed: true, patch: [{ op, path, value: { hooked: '1' } }] },
@@ -79,7 +79,7 @@ it('a webhook’s patch is followed by the defaults of the version that it was g
   expect(found.objects.at(-1)).not.toHaveProperty('unknown')
 })
 
-it('what mutates a status sees the labels that were sent, which the write then leaves as they are', () => {
+it('shows submitted labels to a status mutation but does not store them', () => {
   const expression = "[JSONPatch{op: 'add', path: '/status/by', value: object.metadata.labels.tier}]"
   const found = trace(
     [
@@ -101,7 +101,7 @@ it('what mutates a status sees the labels that were sent, which the write then l
   expect(found.objects.at(-1)?.metadata).not.toHaveProperty('labels')
 })
 
-it('a Scale has no type that a configuration could be applied to; a JSON patch changes it', () => {
+it('accepts a JSON patch but not an apply configuration for a Scale', () => {
   const scale: Partial<TraceRequest> = {
     ...{ operation: 'UPDATE', verb: 'update', subresource: 'scale' },
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
@@ -132,7 +132,7 @@ it('a Scale has no type that a configuration could be applied to; a JSON patch c
   })
 })
 
-it('bytes that a policy makes and that are none fail as a mutation, in the words of the decoder', () => {
+it('reports invalid base64 from a policy with the decoder’s message', () => {
   const secret: Partial<TraceRequest> = {
     resource: { group: '', version: 'v1', resource: 'secrets' },
     kind: { group: '', version: 'v1', kind: 'Secret' },

@@ -17,7 +17,7 @@ const texts = (kind: string, object: object, old: object | null = null) =>
 const ofHook = (change: object, old: object | null = null) =>
   texts('ValidatingWebhookConfiguration', configured(change), old === null ? null : configured(old))
 
-describe('a webhook', () => {
+describe('webhook validation', () => {
   it.each([
     [{ service: { namespace: 'b' } }, 'service.namespace: Required value'],
     [{ service: { name: 'a' } }, 'service.name: Required value'],
@@ -30,7 +30,7 @@ describe('a webhook', () => {
       { url: 'https:///y' },
       'url: Invalid value: "": host must be specified; desired format: https://host[/path]',
     ],
-  ])('that is called at %j is refused, and told of as the server tells it', (clientConfig, text) => {
+  ])('rejects clientConfig %j with the API server’s message', (clientConfig, text) => {
     expect(ofHook({ clientConfig })).toEqual([`webhooks[0].clientConfig.${text}`])
   })
 
@@ -47,11 +47,11 @@ describe('a webhook', () => {
       { matchExpressions: [{ key: 'a', operator: 'Near' }] },
       'matchExpressions[0].operator: Invalid value: "Near": not a valid selector operator',
     ],
-  ])('with the selector %j is refused', (objectSelector, text) => {
+  ])('rejects the selector %j', (objectSelector, text) => {
     expect(ofHook({ objectSelector })).toEqual([`webhooks[0].objectSelector.${text}`])
   })
 
-  it('keeps side effects, unknown reviews and names that are stored already', () => {
+  it('allows invalid side effects, review versions and names that are already stored', () => {
     const sideEffects = { sideEffects: 'Some' }
     expect(ofHook(sideEffects)).toHaveLength(1)
     expect(ofHook(sideEffects, sideEffects)).toEqual([])
@@ -65,14 +65,14 @@ describe('a webhook', () => {
     expect(texts('MutatingWebhookConfiguration', twice, twice)).toEqual([])
   })
 
-  it('keeps match conditions that do not change', () => {
+  it('skips unchanged match conditions', () => {
     const conditions = { matchConditions: [{ name: 'a', expression: 'nope' }] }
     expect(ofHook(conditions)).toHaveLength(1)
     expect(ofHook(conditions, conditions)).toEqual([])
   })
 })
 
-describe('a policy', () => {
+describe('policy validation', () => {
   const constraints = { matchConstraints: { resourceRules: [rule] } }
   const validations = [{ expression: 'true' }]
   it.each([
@@ -96,13 +96,13 @@ describe('a policy', () => {
       { validations: [{ expression: ' ' }] },
       'spec.validations[0].expression: Required value: expression is not specified',
     ],
-  ])('%j is refused', (spec, text) => {
+  ])('rejects %j', (spec, text) => {
     expect(
       texts('ValidatingAdmissionPolicy', { metadata: { name: 'p' }, spec: { ...constraints, ...spec } }),
     ).toEqual([text])
   })
 
-  it('must not name objects twice', () => {
+  it('rejects duplicate resourceNames', () => {
     const matchConstraints = { resourceRules: [{ ...rule, resourceNames: ['a', 'a'] }] }
     expect(texts('ValidatingAdmissionPolicy', { spec: { matchConstraints, validations } })).toEqual([
       'spec.matchConstraints.resourceRules[0].resourceNames[1]: Duplicate value: "a"',
@@ -111,14 +111,14 @@ describe('a policy', () => {
 })
 
 it.each(['ValidatingWebhookConfiguration', 'MutatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'])(
-  'a %s of any shape is read without a crash',
+  'does not throw on a malformed %s',
   kind => {
     for (const object of [{}, { spec: 1, webhooks: [null] }, { spec: { mutations: [[]], variables: [1] } }])
       expect(() => texts(kind, object, object)).not.toThrow()
   },
 )
 
-it('an expression that no program can be made of is a fault of the server’s own', () => {
+it('reports a program instantiation failure as an internal error', () => {
   const matchConditions = [{ name: 'a', expression: "'abc'.find('\\\\1') == ''" }]
   expect(ofHook({ matchConditions })).toEqual([
     'webhooks[0].matchConditions[0].expression: Internal error: program instantiation failed: error parsing regexp: invalid escape sequence: `\\1`',

@@ -22,7 +22,7 @@ const ofHooks = (...webhooks: readonly object[]): readonly string[] =>
 const resources = (...names: readonly string[]): object => ({ rules: [rule({ resources: names })] })
 
 describe('webhooks', () => {
-  it('a proper one is taken', () => {
+  it('accepts a valid webhook', () => {
     expect(ofHooks(hook())).toEqual([])
     expect(ofHooks(hook(resources('*', 'pods/status')))).toEqual([])
   })
@@ -88,11 +88,11 @@ describe('webhooks', () => {
       { matchConditions: [{ name: 'c', expression: 'variables.x' }] },
       `webhooks[0].matchConditions[0].expression: Invalid value: "variables.x": compilation failed: ERROR: <input>:1:1: undeclared reference to 'variables' (in container '')\n | variables.x\n | ^`,
     ],
-  ])('%j is refused', (over, message) => {
+  ])('rejects %j', (over, message) => {
     expect(ofHooks(hook(over))).toEqual([message])
   })
 
-  it('of one name, or with 65 conditions, are refused', () => {
+  it('rejects duplicate names and more than 64 conditions', () => {
     expect(ofHooks(hook(), hook())).toEqual(['webhooks[1].name: Duplicate value: "h.example.com"'])
     const matchConditions = Array.from({ length: 65 }, (_, index) => ({
       name: `c${index}`,
@@ -125,11 +125,11 @@ describe('policies', () => {
       { validations: [{ expression: 'true', reason: 'Unauthorized' }] },
       'spec.validations[0].reason: Unsupported value: "Unauthorized": supported values: "Forbidden", "Invalid", "RequestEntityTooLarge"',
     ],
-  ])('%j is refused', (spec, message) => {
+  ])('rejects %j', (spec, message) => {
     expect(written(spec)).toEqual([message])
   })
 
-  it('a new match condition does not know variables yet, one that is stored does', () => {
+  it('rejects variables in a new match condition', () => {
     const spec = {
       validations: [{ expression: 'true' }],
       variables: [{ name: 'v', expression: 'true' }],
@@ -138,7 +138,7 @@ describe('policies', () => {
     expect(written(spec)[0]).toContain("undeclared reference to 'variables'")
   })
 
-  it('mutations are compiled as what they make', () => {
+  it('checks the result type of mutations', () => {
     expect(problems('MutatingAdmissionPolicy', mutatingPolicy('p', '[1]'))).toEqual([
       'spec.mutations[0].jsonPatch.expression: Invalid value: "[1]": must evaluate to list(JSONPatch) but got list(int)',
     ])
@@ -149,7 +149,7 @@ describe('policies', () => {
 })
 
 describe('bindings', () => {
-  it('do not deny and warn at once', () => {
+  it('rejects Deny combined with Warn', () => {
     const spec = { policyName: 'p', validationActions: ['Deny', 'Warn'] }
     expect(problems('ValidatingAdmissionPolicyBinding', { spec })[0]).toContain(
       'must not contain both Deny and Warn',
@@ -160,6 +160,6 @@ describe('bindings', () => {
   })
 })
 
-it('other kinds are nothing to it', () => {
+it('ignores other kinds', () => {
   expect(problems('Secret', { spec: 5 })).toEqual([])
 })

@@ -27,7 +27,7 @@ const configMap = (data: Readonly<Record<string, string>>): KubeObject =>
 const apply = (live: KubeObject | null, data: Record<string, string>, manager = 'me', force = false) =>
   predictApply({ live, applied: configMap(data), manager, force, shape, now: live === null ? now : later })
 
-it('an apply that creates owns what it set, and names belong to nobody', () => {
+it('owns the applied fields on create, except the name', () => {
   expect(apply(null, { a: '1' }).object.metadata.managedFields).toEqual([
     {
       manager: 'me',
@@ -40,14 +40,14 @@ it('an apply that creates owns what it set, and names belong to nobody', () => {
   ])
 })
 
-it('a field that the applier drops goes away where nobody else owns it', () => {
+it('removes a dropped field unless another manager owns it', () => {
   const live = apply(null, { a: '1', b: '2' }).object
   expect(apply(live, { a: '1' }).object).toMatchObject({ metadata: { name: 'x' }, data: { a: '1' } })
   const shared = apply(live, { b: '2' }, 'other').object
   expect(apply(shared, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
 })
 
-it('a change of what another owns conflicts, and force takes it', () => {
+it('conflicts with another manager unless forced', () => {
   const live = apply(null, { a: '1' }, 'other').object
   expect(apply(live, { a: '2' })).toEqual({
     object: live,
@@ -57,12 +57,12 @@ it('a change of what another owns conflicts, and force takes it', () => {
   expect(managersOf(taken)(['data', 'a'])).toEqual(['me'])
 })
 
-it('the same apply once more changes nothing, the time included', () => {
+it('leaves the object and timestamp unchanged on a repeated apply', () => {
   const live = apply(null, { a: '1' }).object
   expect(apply(live, { a: '1' }).object).toEqual(live)
 })
 
-it('an update takes what it changes', () => {
+it('takes ownership of the fields that an update changes', () => {
   const live = apply(null, { a: '1', b: '2' }, 'other').object
   const updated = predictUpdate({
     live,
@@ -74,7 +74,7 @@ it('an update takes what it changes', () => {
   expect(['a', 'b'].flatMap(key => managersOf(updated)(['data', key]))).toEqual(['me', 'other'])
 })
 
-it('after migration from client-side apply, a dropped field goes away', () => {
+it('removes a dropped field after migration from client-side apply', () => {
   const live = predictUpdate({
     ...{ live: null, shape, now, manager: 'kubectl-client-side-apply' },
     updated: configMap({ a: '1', b: '2' }),
@@ -87,13 +87,13 @@ it('after migration from client-side apply, a dropped field goes away', () => {
   expect(migrateToServerSide(migrated, migration)).toBe(migrated)
 })
 
-it('a field that is released keeps its value when it is left out', () => {
+it('keeps a released field when it is omitted', () => {
   const live = released(apply(null, { a: '1', b: '2' }).object, 'me', [['data', 'b']])
   expect(apply(live, { a: '1' }).object.data).toEqual({ a: '1', b: '2' })
   expect(released(live, 'me', [['data', 'b']])).toBe(live)
 })
 
-it('what is applied for an edit is what differs and what was applied before; no apply removes what is another’s', () => {
+it('builds a minimal apply configuration unless another manager’s field is removed', () => {
   const live = apply(apply(null, { a: '1', b: '2' }, 'other').object, { c: '3' }).object
   const wish = (data: Record<string, string>) => ({ live, wanted: configMap(data), manager: 'me', shape })
   expect(configurationFor(wish({ a: '9', b: '2', c: '3' }))).toEqual(configMap({ a: '9', c: '3' }))

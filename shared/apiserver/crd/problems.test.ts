@@ -13,31 +13,31 @@ const definition = (...schemas: readonly object[]) => ({
 const fieldsOf = (object: Readonly<Record<string, unknown>>) =>
   definitionProblems(object, 36).map(({ field }) => field)
 
-describe('rules of a custom kind', () => {
-  it('that compile are accepted', () => {
+describe('CRD validation rules', () => {
+  it('accepts rules that compile', () => {
     expect(definitionProblems(definition(schemaWith({ rule: 'self > 1' })), 36)).toEqual([])
   })
 
-  it('that do not compile are refused in the words of the server', () => {
+  it("rejects rules that do not compile with the API server's message", () => {
     const [problem] = definitionProblems(definition(schemaWith({ rule: 'self == null' })), 36)
     expect(problem?.message).toBe(
       'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self == null","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:6: found no matching overload for \'_==_\' applied to \'(int, null)\'\n | self == null\n | .....^',
     )
   })
 
-  it('are named by their version where versions differ', () => {
+  it('includes the version in the field path if schemas differ', () => {
     const twice = definition(schemaWith({ rule: 'self > 1' }), schemaWith({ rule: 'self.y' }))
     expect(fieldsOf(twice)).toEqual([
       'spec.versions[1].schema.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule',
     ])
   })
 
-  it('must not have a message that is no text', () => {
+  it('rejects a non-string messageExpression', () => {
     const [field] = fieldsOf(definition(schemaWith({ rule: 'self > 1', messageExpression: 'self' })))
     expect(field).toMatch(/messageExpression$/)
   })
 
-  it('are found in items and additional properties', () => {
+  it('checks rules in items and additionalProperties', () => {
     const rules = { 'x-kubernetes-validations': [{ rule: '1' }] }
     const schema = {
       type: 'object',
@@ -50,12 +50,12 @@ describe('rules of a custom kind', () => {
   })
 
   it.each([{}, { spec: null }, { spec: { versions: [null, 1, { schema: [] }] } }])(
-    'of a shape like %j are read without a crash',
+    'does not throw on the malformed CRD %j',
     object => expect(definitionProblems(object, 36)).toEqual([]),
   )
 })
 
-it('a definition is called by its plural and its group', () => {
+it('requires the CRD name to be plural.group', () => {
   const spec = { group: 'example.com', names: { plural: 'things' } }
   const told = (name: string) =>
     definitionProblems({ metadata: { name }, spec }, 36).map(({ message }) => message)
@@ -65,7 +65,7 @@ it('a definition is called by its plural and its group', () => {
   ])
 })
 
-it('a rule must give a reason that there is', () => {
+it('rejects an unsupported reason', () => {
   const wrong = definition(schemaWith({ rule: 'self > 1', reason: 'Because' }))
   expect(definitionProblems(wrong, 36).map(({ message }) => message)).toEqual([
     'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].reason: Unsupported value: "Because": supported values: "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"',

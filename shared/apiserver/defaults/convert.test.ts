@@ -19,7 +19,7 @@ const cpu = {
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 70 } },
 }
 
-it('an autoscaler of version 1 has a metric in version 2', () => {
+it("converts a v1 HPA's CPU target to a v2 metric", () => {
   expect(converted(one, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual({
     kind: 'HorizontalPodAutoscaler',
     apiVersion: 'autoscaling/v2',
@@ -29,7 +29,7 @@ it('an autoscaler of version 1 has a metric in version 2', () => {
   })
 })
 
-it('what version 1 of an autoscaler has no fields for stands in annotations, and comes back', () => {
+it('round-trips v2-only HPA fields through v1 annotations', () => {
   const memory = {
     type: 'Resource',
     resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } },
@@ -58,7 +58,7 @@ it('what version 1 of an autoscaler has no fields for stands in annotations, and
   expect(converted(old, 'autoscaling', 'v2', 'HorizontalPodAutoscaler')).toEqual(two)
 })
 
-it('events of both groups are the same objects under other names', () => {
+it('converts Events between API groups by renaming fields', () => {
   const event = {
     apiVersion: 'v1',
     kind: 'Event',
@@ -88,7 +88,7 @@ it('events of both groups are the same objects under other names', () => {
   expect(converted(other, '', 'v1', 'Event')).toEqual(event)
 })
 
-it('a version with the same fields is another name', () => {
+it('changes only apiVersion if the fields are identical', () => {
   const policy = {
     apiVersion: 'admissionregistration.k8s.io/v1beta1',
     kind: 'MutatingAdmissionPolicy',
@@ -114,6 +114,6 @@ it.each([
     to('autoscaling', 'v2', 'HorizontalPodAutoscaler'),
   ],
   [{}, to('', 'v1', 'Pod')],
-])('another conversion is not known: %j', (object, target) => {
+])('returns null for an unsupported conversion: %j', (object, target) => {
   expect(convertBuiltIn(object as JsonObject, target)).toBeNull()
 })

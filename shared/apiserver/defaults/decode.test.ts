@@ -11,8 +11,8 @@ const deployment = kind('apps', 'v1', 'Deployment')
 const decoded = (of: ReturnType<typeof kind>, object: object) =>
   JSON.parse(JSON.stringify(withDefaults(of, object as JsonObject).object))
 
-describe('an object of a built-in kind', () => {
-  it('has the defaults of its kind, and shows structs that are always there', () => {
+describe('withDefaults', () => {
+  it('applies defaults and emits non-pointer structs', () => {
     const spec = { selector: {}, template: { spec: { containers: [{ name: 'a', image: 'nginx' }] } } }
     expect(decoded(deployment, { metadata: { name: 'web' }, spec })).toEqual({
       kind: 'Deployment',
@@ -49,7 +49,7 @@ describe('an object of a built-in kind', () => {
     })
   })
 
-  it('loses unknown fields, nulls and empty values, and keeps zeros that were meant', () => {
+  it('drops unknown fields, nulls and empty values, but keeps explicit zeros', () => {
     const { spec, metadata } = decoded(deployment, {
       metadata: { labels: {}, creationTimestamp: null, generateName: '' },
       spec: { replicas: 0, paused: false, nothing: 1, strategy: { type: 'Recreate' } },
@@ -60,7 +60,7 @@ describe('an object of a built-in kind', () => {
     expect(spec.strategy).toEqual({ type: 'Recreate' })
   })
 
-  it('has canonical quantities, times and bytes', () => {
+  it('canonicalizes quantities, times and bytes', () => {
     const resources = { limits: { cpu: '1000m', memory: '1.5Gi' }, requests: { cpu: 0.5 } }
     const { spec } = decoded(pod, { spec: { containers: [{ name: 'a', resources }] } })
     expect(spec.containers[0].resources).toEqual({
@@ -80,7 +80,7 @@ describe('an object of a built-in kind', () => {
     expect(secret).not.toHaveProperty('stringData')
   })
 
-  it('is the same when it is decoded once more', () => {
+  it('is idempotent', () => {
     const once = decoded(kind('', 'v1', 'Service'), {
       spec: { type: 'LoadBalancer', ports: [{ port: 80 }, { port: 443, targetPort: 'https' }] },
     })
@@ -98,7 +98,7 @@ describe('an object of a built-in kind', () => {
     expect(decoded(kind('', 'v1', 'Service'), once)).toEqual(once)
   })
 
-  it('is not changed itself', () => {
+  it('does not mutate its input', () => {
     const object = {
       metadata: { annotations: { a: 'b' } },
       spec: { template: { spec: { containers: [{}] } } },
@@ -109,7 +109,7 @@ describe('an object of a built-in kind', () => {
   })
 })
 
-describe('what is odd', () => {
+describe('invalid or unusual input', () => {
   it.each([
     [
       { spec: { replicas: 'two' } },
@@ -121,14 +121,14 @@ describe('what is odd', () => {
       { metadata: { labels: { a: 1 } } },
       /number into Go struct field ObjectMeta\.metadata\.labels of type string$/,
     ],
-  ])('comes back as it is, with what the server would say: %j', (object, message) => {
+  ])("returns %j unchanged with the API server's error", (object, message) => {
     const { object: same, problem } = withDefaults(deployment, object as JsonObject)
     expect(same).toBe(object)
     if (typeof message === 'string') expect(problem).toBe(message)
     else expect(problem).toMatch(message)
   })
 
-  it('throws nothing, however deep', () => {
+  it('does not throw on deeply nested input', () => {
     let schema: object = {}
     for (let depth = 0; depth < 50_000; depth++) schema = { not: schema }
     const versions = [{ name: 'v1', schema: { openAPIV3Schema: schema } }]
@@ -140,7 +140,7 @@ describe('what is odd', () => {
     expect(problem).toMatch(/exceeded max depth$/)
   })
 
-  it('may be a number of 64 bits', () => {
+  it('accepts 64-bit integers', () => {
     const seconds = 2n ** 60n
     const object = { spec: { activeDeadlineSeconds: seconds, priority: 5n } }
     expect(withDefaults(pod, object).object.spec).toMatchObject({
@@ -149,7 +149,7 @@ describe('what is odd', () => {
     })
   })
 
-  it('pollutes nothing', () => {
+  it('does not pollute prototypes', () => {
     const labels = JSON.parse('{"__proto__": "x", "constructor": "y"}')
     const { metadata } = withDefaults(pod, { metadata: { labels } }).object as {
       metadata: { labels: object }
@@ -160,7 +160,7 @@ describe('what is odd', () => {
   })
 })
 
-it('a kind that is not built in comes back as it is', () => {
+it('returns a custom resource unchanged', () => {
   const object = { spec: { any: '1000m' } }
   expect(withDefaults(kind('example.com', 'v1', 'Widget'), object)).toEqual({ object, assumptions: [] })
   expect(isBuiltIn(kind('example.com', 'v1', 'Widget'))).toBe(false)
@@ -169,7 +169,7 @@ it('a kind that is not built in comes back as it is', () => {
   expect(isBuiltIn(kind('extensions', 'v1beta1', 'Deployment'))).toBe(false)
 })
 
-it('says what depends on the clock or on a feature gate, where it is not given', () => {
+it('reports assumptions for unset fields whose defaults depend on the clock or a feature gate', () => {
   const set = (rollingUpdate: object) =>
     withDefaults(kind('apps', 'v1', 'StatefulSet'), {
       spec: { updateStrategy: { rollingUpdate } },
@@ -183,14 +183,14 @@ it('says what depends on the clock or on a feature gate, where it is not given',
 })
 
 describe('rules', () => {
-  it('are of structs that there are, and decide upon their fields', () => {
+  it('refer only to existing structs and fields', () => {
     for (const [name, { decides = [] }] of rules) {
       const fields = structOf(name).fields.map(field => field.name)
       expect(fields).toEqual(expect.arrayContaining([...decides]))
     }
   })
 
-  it('are there for every default that depends on where its struct stands', () => {
+  it('cover every default that depends on the parent struct', () => {
     // A new entry here needs a rule on the kind or the enclosing struct.
     expect(variedFields).toEqual({
       'HPAScalingRules@autoscaling/v2': 'policies stabilizationWindowSeconds',

@@ -35,26 +35,26 @@ it.each([
   ['1ki', null],
   ['abc', null],
   ['1e', null],
-])('a quantity is written in its canonical form: %s', (text, wanted) => {
+])('canonicalizes %s', (text, wanted) => {
   expect(printed(text)).toBe(wanted)
 })
 
-it.each(['1.500', '+5', '05', '100k'])('a text that is nearly canonical is kept: %s', text => {
+it.each(['1.500', '+5', '05', '100k'])('preserves the nearly canonical form %s', text => {
   expect(printed(text)).toBe(text)
 })
 
-it('an amount below a nano is one, and a binary one ends at what 64 bits hold', () => {
+it('rounds up to 1n and caps binary quantities at the int64 maximum', () => {
   expect(printed('0.0000000001')).toBe('1n')
   expect(printed('16Ei')).toBe('9223372036854775807')
 })
 
-it('lists of resources hold nothing below a thousandth', () => {
+it('rounds resource list values up to milli units', () => {
   expect(printAmount(roundedToMilli(of('1500u')))).toBe('2m')
   expect(printAmount(roundedToMilli(of('-100u')))).toBe('-1m')
   expect(printAmount(roundedToMilli(of('1.500')))).toBe('1.500')
 })
 
-it('amounts are added and compared across their forms', () => {
+it('adds and compares quantities with different suffixes', () => {
   expect(printAmount(addAmounts(of('1Gi'), of('512Mi')) as Amount)).toBe('1536Mi')
   expect(compareAmounts(of('1'), of('1000m'))).toBe(0)
   expect(compareAmounts(of('1Ki'), of('1k'))).toBe(1)

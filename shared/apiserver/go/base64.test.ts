@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { base64Fault } from './index.ts'
 
 describe('base64', () => {
-  it.each(['', 'YQ==', 'YWI=', 'YWJj', 'YW\nJj\r\n', 'YQ=\n=\n', 'YR=='])('is right: %j', text => {
+  it.each(['', 'YQ==', 'YWI=', 'YWJj', 'YW\nJj\r\n', 'YQ=\n=\n', 'YR=='])('accepts %j', text => {
     expect(base64Fault(text)).toBeNull()
   })
 
@@ -18,7 +18,7 @@ describe('base64', () => {
     ['YWJj!', 4],
     ['YWI=YQ==', 4],
     ['Y\n!', 2],
-  ])('is wrong where Go says: %j at %d', (text, at) => {
+  ])('rejects %j at offset %d, as Go does', (text, at) => {
     expect(base64Fault(text)).toBe(`illegal base64 data at input byte ${at}`)
   })
 })

@@ -70,7 +70,7 @@ function merged(live: object, configuration: object): unknown {
   return result.type === 'merged' ? result.document : result.message
 }
 
-describe('an apply configuration', () => {
+describe('mergeApplyConfiguration', () => {
   it.each([
     [
       'elements of a list by name, new ones at the end',
@@ -79,7 +79,7 @@ describe('an apply configuration', () => {
       { volumes: [{ name: 'x', emptyDir: {} }, { name: 'y' }] },
     ],
     [
-      'fields of an element that is there',
+      'fields of an existing element',
       { volumes: [{ name: 'x' }, { name: 'y' }] },
       { volumes: [{ name: 'y', hostPath: { path: 'a' } }] },
       { volumes: [{ name: 'x' }, { name: 'y', hostPath: { path: 'a' } }] },
@@ -96,21 +96,21 @@ describe('an apply configuration', () => {
       { finalizers: ['c', 'a'] },
       { finalizers: ['c', 'a', 'b'] },
     ],
-    ['scalars over each other', { replicas: 1 }, { replicas: 3 }, { replicas: 3 }],
+    ['scalars by overwriting', { replicas: 1 }, { replicas: 3 }, { replicas: 3 }],
     [
-      'what no schema describes field by field',
+      'schemaless objects field by field',
       { free: { a: { b: 1 } } },
       { free: { a: { c: 2 } } },
       { free: { a: { b: 1, c: 2 } } },
     ],
     [
-      'duplicates of the object that it does not name as they are',
+      'lists while keeping unpatched duplicates',
       { volumes: [{ name: 'x' }, { name: 'x' }] },
       { volumes: [{ name: 'y' }] },
       { volumes: [{ name: 'x' }, { name: 'x' }, { name: 'y' }] },
     ],
     [
-      'duplicates that it names into one',
+      'patched duplicates into one element',
       { volumes: [{ name: 'x', emptyDir: {} }, { name: 'x' }] },
       { volumes: [{ name: 'x', hostPath: { path: 'a' } }] },
       { volumes: [{ name: 'x', hostPath: { path: 'a' } }] },
@@ -151,11 +151,11 @@ describe('an apply configuration', () => {
       { volumes: [{ name: 'x' }, { name: 'x' }] },
       'error applying patch: failed to convert patch object to typed object: .spec.volumes: duplicate entries for key [name="x"]',
     ],
-  ])('%j is refused in the words of the server', (spec, message) => {
+  ])('rejects %j with the API server’s message', (spec, message) => {
     expect(merged({ spec: { replicas: 1 } }, { spec })).toBe(message)
   })
 
-  it('says that it knows no such kind', () => {
+  it('fails for an unknown kind', () => {
     const result = mergeApplyConfiguration(head as never, {}, { root: 'Nothing', schemas: {} })
     expect(result).toMatchObject({
       type: 'failed',
@@ -163,7 +163,7 @@ describe('an apply configuration', () => {
     })
   })
 
-  it('survives schemas in circles and names that every object inherits', () => {
+  it('handles circular schemas and __proto__ keys', () => {
     const circle = {
       A: { type: 'object', properties: { a: to('A'), spec: to('B') } },
       B: { $ref: '#/components/schemas/A' },
@@ -178,11 +178,11 @@ describe('an apply configuration', () => {
   })
 })
 
-describe('what lies deeper than any object of sense', () => {
+describe('deeply nested objects', () => {
   let deep: unknown = 'x'
   for (let level = 0; level < 20_000; level += 1) deep = { a: deep }
 
-  it('is no fault of ours', () => {
+  it('do not overflow the stack', () => {
     const live = { ...head, metadata: deep, spec: { free: deep } } as never
     expect(applyJsonPatch(live, [{ op: 'copy', from: '/spec', path: '/copied' }]).type).toBe('patched')
     const schema = { root: 'Deployment', schemas }
@@ -191,7 +191,7 @@ describe('what lies deeper than any object of sense', () => {
   })
 })
 
-describe('the same', () => {
+describe('JSON equality', () => {
   it.each([
     [{ a: 1, b: [null] }, { b: [null], a: 1 }, true],
 

@@ -12,7 +12,7 @@ function patched(patch: readonly unknown[], of: unknown = document): unknown {
   return result.type === 'patched' ? result.document : result.message
 }
 
-describe('a JSON patch', () => {
+describe('applyJsonPatch', () => {
   it.each([
     [
       'replace of a missing key adds it',
@@ -97,11 +97,11 @@ describe('a JSON patch', () => {
     [{ op: 'merge', path: '/a' }, 'Unexpected kind: merge'],
     [null, 'Unexpected kind: unknown'],
     ['x', 'json: cannot unmarshal string into Go value of type jsonpatch.Operation'],
-  ])('%j does not apply, in the words of the server', (operation, message) => {
+  ])('rejects %j with the API server’s message', (operation, message) => {
     expect(patched([operation])).toBe(message)
   })
 
-  it('stops copying what grows too large', () => {
+  it('enforces the copy size limit', () => {
     const big = { a: 'x'.repeat(1024 * 1024) }
     const copies = [1, 2, 3].map(number => ({ op: 'copy', from: '/a', path: `/b${number}` }))
     expect(patched(copies, big)).toMatch(
@@ -109,7 +109,7 @@ describe('a JSON patch', () => {
     )
   })
 
-  it('of a policy leaves the object as it was where a test does not hold, and is no error', () => {
+  it('leaves the document unchanged if a test in a policy patch fails', () => {
     const patch = [
       { op: 'replace', path: '/spec/replicas', value: 3 },
       { op: 'test', path: '/spec/replicas', value: 100 },
@@ -121,7 +121,7 @@ describe('a JSON patch', () => {
     expect(applyJsonPatch(document, patch)).toMatchObject({ type: 'failed' })
   })
 
-  it('takes a null for a value of policies, and for none of webhooks', () => {
+  it('treats null as a value for policies and as absent for webhooks', () => {
     const patch = [
       { op: 'test', path: '/spec/nothing', value: null },
       { op: 'add', path: '/done', value: true },
@@ -133,7 +133,7 @@ describe('a JSON patch', () => {
     })
   })
 
-  it('changes neither its document nor what objects inherit', () => {
+  it('does not mutate the input or pollute prototypes', () => {
     const before = JSON.stringify(document)
     const result = applyJsonPatch(document, [
       { op: 'add', path: '/__proto__', value: { polluted: true } },

@@ -18,10 +18,14 @@ const namespace: Partial<TraceRequest> = {
   kind: { group: '', version: 'v1', kind: 'Namespace' },
 }
 
-describe('the questions of a request', () => {
+describe('authorization checks for a request', () => {
   it.each([
-    ['a POST names nothing', deployment(), [['create', '', 'shop']]],
-    ['a POST below an object names it', deployment({ subresource: 'x' }), [['create', 'x', 'shop']]],
+    ['a POST has no name', deployment(), [['create', '', 'shop']]],
+    [
+      'a POST to a subresource includes the name',
+      deployment({ subresource: 'x' }),
+      [['create', 'x', 'shop']],
+    ],
     ['a PUT', deployment({ operation: 'UPDATE', verb: 'update' }), [['update', 'x', 'shop']]],
     [
       'a collection',
@@ -29,16 +33,16 @@ describe('the questions of a request', () => {
       [['deletecollection', '', 'shop']],
     ],
     [
-      'an apply that creates asks for both',
+      'an apply that creates needs patch and create',
       deployment({ verb: 'patch' }),
       [
         ['patch', 'x', 'shop'],
         ['create', 'x', 'shop'],
       ],
     ],
-    ['a namespace that is made', deployment({ ...namespace, namespace: 'x' }), [['create', '', '']]],
+    ['a new namespace', deployment({ ...namespace, namespace: 'x' }), [['create', '', '']]],
     [
-      'a namespace that is there',
+      'an existing namespace',
       deployment({ ...namespace, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
       [['delete', 'x', 'x']],
     ],
@@ -52,7 +56,7 @@ describe('the questions of a request', () => {
   })
 })
 
-describe('the authorization of a request', () => {
+describe('authorize', () => {
   const answering = (decision: 'allow' | 'deny' | 'noOpinion', reason = ''): World => ({
     ...worldOf(),
     authorize: () => ({ decision, reason }),
@@ -60,37 +64,37 @@ describe('the authorization of a request', () => {
 
   it.each([
     [
-      'namespaced',
+      'a namespaced resource',
       deployment(),
       'deployments.apps is forbidden: User "ada" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
-      'by name',
+      'a named object',
       deployment({ operation: 'UPDATE', verb: 'update' }),
       'deployments.apps "x" is forbidden: User "ada" cannot update resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
-      'of a subresource',
+      'a subresource',
       deployment({ operation: 'UPDATE', verb: 'patch', subresource: 'scale' }),
       'deployments.apps "x" is forbidden: User "ada" cannot patch resource "deployments/scale" in API group "apps" in the namespace "shop"',
     ],
     [
-      'of the cluster',
+      'a cluster-scoped resource',
       deployment({ ...namespace, namespace: 'x' }),
       'namespaces is forbidden: User "ada" cannot create resource "namespaces" in API group "" at the cluster scope',
     ],
     [
-      'with marks that look like HTML',
+      'a username with HTML characters',
       deployment({ user: { username: 'a<b>&', groups: [] } }),
       'deployments.apps is forbidden: User "a&lt;b&gt;&amp;" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
-  ])('is refused %s with the words of the server', (_, request, message) => {
+  ])('returns the API server’s denial message for %s', (_, request, message) => {
     const step = authorizationStep(request, worldOf())
     expect(step).toMatchObject({ outcome: 'denied', certainty: 'predicted', kind: 'RBAC' })
     expect(step.status).toEqual({ code: 403, reason: 'Forbidden', message })
   })
 
-  it('takes the answer of a review before roles, and says so', () => {
+  it('prefers an access review over RBAC and reports the source', () => {
     expect(authorizationStep(deployment(), answering('allow', 'RBAC: allowed by …'))).toMatchObject({
       kind: 'SubjectAccessReview',
       outcome: 'passed',
@@ -101,14 +105,14 @@ describe('the authorization of a request', () => {
     expect(refused.assumptions).toEqual([])
   })
 
-  it('says in one sentence what the user can or cannot do', () => {
+  it('describes what the user can or cannot do', () => {
     const action = 'create deployments.apps in namespace shop'
     const reasonFor = (world: World) => authorizationStep(deployment(), world).reason
     expect(reasonFor(answering('allow', ''))).toContain(` can ${action}. Allowed by an access review.`)
     expect(reasonFor(answering('noOpinion', ''))).toContain(` cannot ${action}. Denied by an access review.`)
   })
 
-  it('is not known where nobody says who asks, unless a review answers', () => {
+  it('is unknown for an unidentified user without an access review', () => {
     const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
     const step = authorizationStep(request, worldOf())
     expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
@@ -116,7 +120,7 @@ describe('the authorization of a request', () => {
     expect(authorizationStep(request, answering('allow', ''))).toMatchObject({ outcome: 'passed' })
   })
 
-  it('is not known where roles may not be read', () => {
+  it('is unknown if roles are unreadable', () => {
     const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
     const result = authorize(deployment(), world)
     expect(result.denied).toBeUndefined()
@@ -124,12 +128,12 @@ describe('the authorization of a request', () => {
     expect(result.gaps).toMatchObject([{ resource: 'clusterrolebindings' }])
   })
 
-  it('of a kubelet is not refused by roles alone', () => {
+  it('does not deny a kubelet based on RBAC alone', () => {
     const kubelet = { username: 'system:node:n1', groups: ['system:nodes'] }
     expect(authorizationStep(deployment({ user: kubelet }), worldOf()).outcome).toBe('unknown')
   })
 
-  it('ends an apply that may patch and not create', () => {
+  it('denies an apply if the user can patch but not create', () => {
     const world: World = {
       ...worldOf(),
       authorize: ({ verb }) => ({ decision: verb === 'patch' ? 'allow' : 'noOpinion', reason: '' }),

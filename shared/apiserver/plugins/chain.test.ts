@@ -10,23 +10,26 @@ const order = [
   ...['PersistentVolumeClaimResize', 'RuntimeClass', 'DefaultIngressClass', 'ResourceQuota'],
 ]
 
-describe('the gates', () => {
+describe('admission plugin chain', () => {
   it.each([
-    ['that change', mutatingGates],
-    ['that validate', validatingGates],
-    ['at the end', lastGates],
-  ])('%s stand in the order of the server', (_, gates) => {
+    ['mutating', mutatingGates],
+    ['validating', validatingGates],
+    ['final', lastGates],
+  ])('runs %s plugins in API server order', (_, gates) => {
     const places = gates.map(gate => order.indexOf(gate.plugin))
     expect(places).not.toContain(-1)
     expect(places).toEqual(places.toSorted((one, other) => one - other))
   })
 
   it.each([
-    ['nothing', null],
+    ['a null object', null],
     ['an empty object', {}],
-    ['parts of another type', { metadata: [], spec: 'x', status: 1 }],
-    ['lists of another type', { metadata: { labels: [] }, spec: { containers: [null, 1, []], volumes: {} } }],
-  ])('none trips over %s', (_, object) => {
+    ['fields of the wrong type', { metadata: [], spec: 'x', status: 1 }],
+    [
+      'lists of the wrong type',
+      { metadata: { labels: [] }, spec: { containers: [null, 1, []], volumes: {} } },
+    ],
+  ])('does not throw on %s', (_, object) => {
     const all = [...mutatingGates, ...validatingGates, ...lastGates]
     const resources = [
       ['', 'pods'],
@@ -55,7 +58,7 @@ describe('the gates', () => {
     }
   })
 
-  it('say what is taken for granted of the plugins that none explains', () => {
+  it('reports assumptions about plugins that are not simulated', () => {
     expect(assumedPlugins(requestOf({}))).toHaveLength(2)
     const kubelet = requestOf({}, { user: { username: 'system:node:n', groups: ['system:nodes'] } })
     expect(assumedPlugins(kubelet).join()).toContain('NodeRestriction')

@@ -44,43 +44,53 @@ const run = (request: TraceRequest, world = holding(rule(['get'], ['pods']))) =>
 const lacking = (text: string) =>
   `roles.rbac.authorization.k8s.io "new" is forbidden: user "ada" (groups=["devs" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n${text}`
 
-describe('nobody gives rights that he does not have', () => {
+describe('privilege escalation prevention', () => {
   it.each<[string, readonly JsonObject[], readonly JsonObject[], string | undefined]>([
-    ['what he has', [rule(['get'], ['pods'])], [rule(['get'], ['pods'])], undefined],
-    ['less', [rule(['*'], ['*'])], [rule(['get', 'list'], ['pods', 'pods/log'])], undefined],
+    ['allows the same permissions', [rule(['get'], ['pods'])], [rule(['get'], ['pods'])], undefined],
     [
-      'more, by resource',
+      'allows fewer permissions',
+      [rule(['*'], ['*'])],
+      [rule(['get', 'list'], ['pods', 'pods/log'])],
+      undefined,
+    ],
+    [
+      'lists missing permissions by resource',
       [rule(['get'], ['pods'])],
       [rule(['get', 'list', 'watch'], ['secrets', 'pods'])],
       '{APIGroups:[""], Resources:["pods"], Verbs:["list" "watch"]}\n{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list" "watch"]}',
     ],
     [
-      'names of what he has',
+      'allows narrowing to resourceNames',
       [rule(['get'], ['pods'])],
       [rule(['get'], ['pods'], { resourceNames: ['a'] })],
       undefined,
     ],
     [
-      'all where he has names',
+      'denies widening beyond resourceNames',
       [rule(['get'], ['pods'], { resourceNames: ['a'] })],
       [rule(['get'], ['pods'])],
       '{APIGroups:[""], Resources:["pods"], Verbs:["get"]}',
     ],
-    ['subresources by pattern', [rule(['get'], ['*/log'])], [rule(['get'], ['pods/log'])], undefined],
     [
-      'the right to escalate',
+      'allows a subresource covered by a wildcard',
+      [rule(['get'], ['*/log'])],
+      [rule(['get'], ['pods/log'])],
+      undefined,
+    ],
+    [
+      'allows anything with the escalate verb',
       [rule(['escalate'], ['roles'], { apiGroups: [group] })],
       [rule(['*'], ['*'])],
       undefined,
     ],
-    ['nothing', [], [], undefined],
+    ['allows an empty role', [], [], undefined],
   ])('%s', (_, held, given, expected) => {
     expect(run(role(given), holding(...held)).denied?.message).toBe(
       expected === undefined ? undefined : lacking(expected),
     )
   })
 
-  it('in a binding the rights of its role count, unless he may bind it', () => {
+  it('checks the role of a binding unless the user has the bind verb', () => {
     const bind = (kind: string, name: string) =>
       write('rolebindings', { roleRef: { apiGroup: group, kind, name } })
     expect(run(bind('ClusterRole', 'view')).denied).toBeUndefined()
@@ -96,7 +106,7 @@ describe('nobody gives rights that he does not have', () => {
     })
   })
 
-  it('to aggregate takes all rights', () => {
+  it('requires cluster-admin for an aggregationRule', () => {
     const request = write('clusterroles', { rules: [], aggregationRule: {} })
     expect(run(request).denied?.message).toBe(
       'clusterroles.rbac.authorization.k8s.io "new" is forbidden: must have cluster-admin privileges to use the aggregationRule',
@@ -110,18 +120,18 @@ describe('nobody gives rights that he does not have', () => {
     ],
     ['a delete', role([rule(['*'], ['*'])], { operation: 'DELETE' })],
     [
-      'a write of owners alone',
+      'a change to garbage collection metadata only',
       role([rule(['*'], ['*'])], {
         operation: 'UPDATE',
         oldObject: { metadata: { name: 'new', finalizers: ['x'] }, rules: [rule(['*'], ['*'])] },
       }),
     ],
     ['another kind', write('pods', {})],
-  ])('does not ask of %s', (_, request) => {
+  ])('skips the check for %s', (_, request) => {
     expect(run(request).steps).toEqual([])
   })
 
-  it('is not known where roles may not be read', () => {
+  it('is unknown if roles are unreadable', () => {
     const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
     expect(run(role([rule(['get'], ['pods'])]), world)).toMatchObject({
       steps: [{ outcome: 'unknown' }],

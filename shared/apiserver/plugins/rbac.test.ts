@@ -22,7 +22,7 @@ const path = (text: string): AuthorizationQuestion => ({
   path: text,
 })
 
-describe('one rule of a role', () => {
+describe('ruleAllows', () => {
   const rule = (resources: readonly string[], more: object = {}) => ({
     verbs: ['get', 'create', 'list'],
     apiGroups: [''],
@@ -35,21 +35,26 @@ describe('one rule of a role', () => {
     ['verb *', rule(['pods'], { verbs: ['*'] }), ask('delete'), true],
     ['another group', rule(['pods'], { apiGroups: ['apps'] }), ask('get'), false],
     ['group *', rule(['pods'], { apiGroups: ['*'] }), ask('get'), true],
-    ['* takes subresources', rule(['*']), ask('get', { subresource: 'log' }), true],
-    ['pods takes no subresource', rule(['pods']), ask('get', { subresource: 'log' }), false],
+    ['* matches subresources', rule(['*']), ask('get', { subresource: 'log' }), true],
+    ['pods does not match subresources', rule(['pods']), ask('get', { subresource: 'log' }), false],
     ['pods/log', rule(['pods/log']), ask('get', { subresource: 'log' }), true],
-    ['pods/* is no wildcard', rule(['pods/*']), ask('get', { subresource: 'log' }), false],
+    ['pods/* is not a wildcard', rule(['pods/*']), ask('get', { subresource: 'log' }), false],
     ['*/log', rule(['*/log']), ask('get', { subresource: 'log' }), true],
-    ['*/log takes no main resource', rule(['*/log']), ask('get'), false],
+    ['*/log does not match the main resource', rule(['*/log']), ask('get'), false],
     ['a name', rule(['pods'], { resourceNames: ['a'] }), ask('get', { name: 'a' }), true],
     ['another name', rule(['pods'], { resourceNames: ['a'] }), ask('get', { name: 'b' }), false],
-    ['no name where names are given', rule(['pods'], { resourceNames: ['a'] }), ask('create'), false],
-    ['no path for resources', { verbs: ['get'], nonResourceURLs: ['*'] }, ask('get'), false],
-    ['no resource for paths', rule(['*']), path('/healthz'), false],
+    [
+      'resourceNames does not match an unnamed request',
+      rule(['pods'], { resourceNames: ['a'] }),
+      ask('create'),
+      false,
+    ],
+    ['a path rule does not match resources', { verbs: ['get'], nonResourceURLs: ['*'] }, ask('get'), false],
+    ['a resource rule does not match paths', rule(['*']), path('/healthz'), false],
     ['any path', { verbs: ['get'], nonResourceURLs: ['*'] }, path('/healthz'), true],
-    ['paths below', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api/v1'), true],
-    ['not the path itself', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api'), false],
-    ['odd shapes', { verbs: 'get', apiGroups: [1], resources: null }, ask('get'), false],
+    ['a path prefix', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api/v1'), true],
+    ['/api/* does not match /api', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, path('/api'), false],
+    ['a malformed rule', { verbs: 'get', apiGroups: [1], resources: null }, ask('get'), false],
   ])('%s', (_, given, question, allowed) => {
     expect(ruleAllows(given, question)).toBe(allowed)
   })
@@ -69,7 +74,7 @@ const binding = (name: string, kind: string, to: string, subject: object, namesp
 const user = { kind: 'User', name: 'ada' }
 
 describe('roles and bindings', () => {
-  it('names the binding whose rule allows first, those of the cluster before the namespace’s', () => {
+  it('reports the first allowing binding, checking ClusterRoleBindings first', () => {
     const world = worldOf(
       ['ClusterRole', [role('view', pods)]],
       ['Role', [role('r', pods, 'shop')]],
@@ -98,8 +103,8 @@ describe('roles and bindings', () => {
 
   it.each([
     ['its own namespace', { kind: 'ServiceAccount', name: 'web', namespace: 'b' }, 'b', 'web/b'],
-    ['that of the binding', { kind: 'ServiceAccount', name: 'web' }, 'shop', 'web/shop'],
-  ])('a service account is in %s', (_, subject, namespace, shown) => {
+    ['the namespace of the binding', { kind: 'ServiceAccount', name: 'web' }, 'shop', 'web/shop'],
+  ])('resolves a service account in %s', (_, subject, namespace, shown) => {
     const world = worldOf(
       ['Role', [role('r', pods, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', subject, 'shop')]],
@@ -110,7 +115,7 @@ describe('roles and bindings', () => {
     )
   })
 
-  it('a service account without a namespace is nobody in the cluster', () => {
+  it('ignores a ClusterRoleBinding service account without a namespace', () => {
     const world = worldOf(
       ['ClusterRole', [role('view', pods)]],
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', { kind: 'ServiceAccount', name: 'web' })]],
@@ -119,7 +124,7 @@ describe('roles and bindings', () => {
     expect(authorizerFromRbac(world)({ ...ask('get'), subject: account })?.decision).toBe('noOpinion')
   })
 
-  it('members of system:masters may do anything', () => {
+  it('allows everything for system:masters', () => {
     const root = { username: 'root', groups: ['system:masters'] }
     expect(
       authorizerFromRbac(worldOf(['ClusterRoleBinding', loading]))({ ...ask('get'), subject: root }),
@@ -129,7 +134,7 @@ describe('roles and bindings', () => {
     })
   })
 
-  it('of an aggregated role only its rules count', () => {
+  it('uses only the stored rules of an aggregated role', () => {
     const aggregated = { metadata: { name: 'view' }, aggregationRule: { clusterRoleSelectors: [{}] } }
     const world = worldOf(
       ['ClusterRole', [aggregated, role('part', anything)]],
@@ -138,7 +143,7 @@ describe('roles and bindings', () => {
     expect(authorizerFromRbac(world)(ask('get'))?.decision).toBe('noOpinion')
   })
 
-  it('a missing role gives nothing, and the refusal says so', () => {
+  it('reports missing roles in the reason', () => {
     const world = worldOf(
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'gone', user)]],
       ['RoleBinding', [binding('x', 'Role', 'lost', user, 'shop')]],
@@ -150,7 +155,7 @@ describe('roles and bindings', () => {
     })
   })
 
-  it('what may not be read is never a refusal', () => {
+  it('returns no decision if bindings are unreadable or loading', () => {
     const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
     expect(decideByRbac(world, ask('get'))).toMatchObject({
       answer: undefined,
@@ -163,7 +168,7 @@ describe('roles and bindings', () => {
     })
   })
 
-  it('what is known may allow although something else may not be read', () => {
+  it('allows through a readable binding when others are unreadable', () => {
     const world = worldOf(
       ['ClusterRoleBinding', unreadable('clusterrolebindings')],
       ['Role', [role('r', pods, 'shop')]],
@@ -172,7 +177,7 @@ describe('roles and bindings', () => {
     expect(authorizerFromRbac(world)(ask('get'))?.decision).toBe('allow')
   })
 
-  it('survives odd shapes', () => {
+  it('tolerates malformed objects', () => {
     const world = worldOf(
       ['ClusterRoleBinding', [null, {}, { metadata: 1, subjects: [null, 'x'], roleRef: 7 }]],
       ['RoleBinding', [{ metadata: { name: 'x', namespace: 'shop' }, subjects: {}, roleRef: null }]],

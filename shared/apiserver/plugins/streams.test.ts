@@ -41,12 +41,9 @@ it.each([
     'like kubectl before 1.31',
     'need the "get" permission. The user does not have',
   ],
-])(
-  'a stream opened by %s at 1.%i with %j is refused for want of %s',
-  (verb, minor, rights, lacks, ...said) => {
-    const { denied, assumptions = [] } = authorize(exec(verb), world(minor, rights))
-    if (lacks === null) expect(denied).toBeUndefined()
-    else expect(denied?.message).toContain(`cannot ${lacks} resource "pods/exec"`)
-    for (const text of said) expect(assumptions.join(' ')).toContain(text)
-  },
-)
+])('authorizes a %s stream on 1.%i with verbs %j (missing: %s)', (verb, minor, rights, lacks, ...said) => {
+  const { denied, assumptions = [] } = authorize(exec(verb), world(minor, rights))
+  if (lacks === null) expect(denied).toBeUndefined()
+  else expect(denied?.message).toContain(`cannot ${lacks} resource "pods/exec"`)
+  for (const text of said) expect(assumptions.join(' ')).toContain(text)
+})

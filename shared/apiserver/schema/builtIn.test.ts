@@ -96,8 +96,8 @@ const found = (object: unknown, root = 'io.k8s.api.apps.v1.Deployment') =>
 const messages = (object: unknown, root?: string): readonly string[] =>
   found(object, root).map(({ message }) => message)
 
-describe('a built-in object', () => {
-  it('with nothing wrong is accepted', () => {
+describe('validateBuiltInSchema', () => {
+  it('accepts a valid object', () => {
     expect(messages(deployment({}))).toEqual([])
   })
 
@@ -118,7 +118,7 @@ describe('a built-in object', () => {
       { selector: { matchLabels: { a: 1 } } },
       'json: cannot unmarshal number into Go struct field LabelSelector.spec.selector.matchLabels of type string',
     ],
-  ])('spec %j cannot be decoded', (spec, message) => {
+  ])('fails to decode spec %j', (spec, message) => {
     expect(
       found(deployment(spec))
         .filter(({ stage }) => stage === 'decode')
@@ -137,7 +137,7 @@ describe('a built-in object', () => {
     ],
     [{ port: true }, 'json: cannot unmarshal bool into Go value of type int32'],
     [{ secret: '!' }, 'illegal base64 data at input byte 0'],
-  ])('a container with %j cannot be decoded', (fields, message) => {
+  ])('fails to decode a container with %j', (fields, message) => {
     expect(messages(deployment({}, { containers: [{ name: 'a', image: 'i', ...fields }] }))).toEqual([
       message,
     ])
@@ -150,11 +150,11 @@ describe('a built-in object', () => {
       { containers: [{ name: 'a', image: 'i', imagePullPolicy: 'Later' }] },
       'spec.template.spec.containers[0].imagePullPolicy: Unsupported value: "Later": supported values: "Always", "Never"',
     ],
-  ])('a pod of %j is refused', (pod, message) => {
+  ])('rejects pod spec %j', (pod, message) => {
     expect(messages(deployment({}, pod))).toEqual([message])
   })
 
-  it('needs the fields that its schema requires', () => {
+  it('reports missing required fields', () => {
     expect(messages(deployment({ selector: null }))).toEqual(['spec.selector: Required value'])
   })
 
@@ -166,7 +166,7 @@ describe('a built-in object', () => {
     ['Strict', 400, []],
     ['Warn', null, ['unknown field "spec.foo"', 'unknown field "spec.template.spec.containers[0].bar"']],
     ['Ignore', null, []],
-  ] as const)('with unknown fields under %s', (validation, code, warnings) => {
+  ] as const)('handles unknown fields under %s', (validation, code, warnings) => {
     const problems = found(
       deployment({ foo: 1 }, { containers: [{ name: 'a', image: 'i', bar: 2 }] }),
     ).toSorted((one, other) => one.field.localeCompare(other.field))
@@ -183,7 +183,7 @@ describe('a built-in object', () => {
     expect(warningsOf(problems, validation)).toEqual(warnings)
   })
 
-  it('of an odd shape, under an odd schema, is no fault of ours', () => {
+  it('does not throw on malformed objects or schemas', () => {
     const circle = {
       A: { allOf: [{ $ref: '#/components/schemas/A' }] },
       B: { type: 'object', properties: { b: to('B'), __proto__: 5 } },
@@ -207,13 +207,13 @@ describe('finalizers', () => {
       ({ message }) => message,
     )
 
-  it('of a built-in kind are standard ones or have a domain', () => {
+  it('must be standard or domain-qualified on built-in kinds', () => {
     expect(finalized('v1', ['orphan', 'kubernetes', 'example.com/a', 'own'])).toEqual([
       'metadata.finalizers[3]: Invalid value: "own": name is neither a standard finalizer name nor is it fully qualified',
     ])
   })
 
-  it('of configurations are any', () => {
+  it('may be unqualified on admission configurations', () => {
     expect(finalized('admissionregistration.k8s.io/v1', ['own'])).toEqual([])
   })
 })

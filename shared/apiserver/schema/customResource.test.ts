@@ -6,7 +6,7 @@ import { statusOf } from './problem.ts'
 const messages = (outcome: { readonly errors: readonly { readonly message: string }[] }): readonly string[] =>
   outcome.errors.map(({ message }) => message)
 
-describe('reading a custom resource', () => {
+describe('decoding a custom resource', () => {
   const custom = thing({
     known: { type: 'string', default: 'd' },
     nested: { type: 'object', default: {}, properties: { deep: { type: 'integer', default: 1 } } },
@@ -26,19 +26,19 @@ describe('reading a custom resource', () => {
   })
 
   it.each([
+    ['applies nested defaults', {}, { known: 'd', nested: { deep: 1 }, nullable: 'd' }],
     [
-      'defaults are filled in, inside of defaults too',
-      {},
-      { known: 'd', nested: { deep: 1 }, nullable: 'd' },
-    ],
-    [
-      'a null that is not allowed is what was not given',
+      'treats a disallowed null as unset',
       { known: null, plain: null },
       { known: 'd', nested: { deep: 1 }, nullable: 'd' },
     ],
-    ['a null that is allowed stays', { nullable: null }, { known: 'd', nested: { deep: 1 }, nullable: null }],
     [
-      'what is unknown is kept where the schema says so',
+      'keeps null in a nullable field',
+      { nullable: null },
+      { known: 'd', nested: { deep: 1 }, nullable: null },
+    ],
+    [
+      'honors x-kubernetes-preserve-unknown-fields',
       { free: { b: 1, a: { c: 1 } } },
       { known: 'd', nested: { deep: 1 }, nullable: 'd', free: { b: 1, a: {} } },
     ],
@@ -70,7 +70,7 @@ describe('reading a custom resource', () => {
     expect(object.metadata).not.toHaveProperty('foo')
   })
 
-  it('keeps what a mutation left until it is stored, but for defaults', () => {
+  it('applies defaults after a mutation but prunes only on storage', () => {
     const left = ofSpec({ plain: null, foo: 1, known: null }, { labels: {}, foo: 1 })
     const filled = custom.withDefaults(left)
     expect(filled.spec).toEqual({ plain: null, foo: 1, known: 'd', nested: { deep: 1 }, nullable: 'd' })
@@ -81,7 +81,7 @@ describe('reading a custom resource', () => {
     expect(object.metadata).toEqual({ name: 't', namespace: 'n' })
   })
 
-  it('is stored by the schema of the version that is stored, where its metadata can be converted', () => {
+  it('prunes with the storage version schema and reports unconvertible metadata', () => {
     const free = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
     const narrow = { type: 'object', properties: { spec: { type: 'object', properties: { a: {} } } } }
     const versions = [
@@ -98,7 +98,7 @@ describe('reading a custom resource', () => {
     )
   })
 
-  it('refuses metadata of wrong types as a bad request', () => {
+  it('rejects mistyped metadata as a bad request', () => {
     const { problems } = custom.pruneAndDefault(ofSpec({}, { labels: { a: 1 } }))
     expect(statusOf(problems, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' })).toEqual({
       code: 400,
@@ -198,7 +198,7 @@ describe('checking a custom resource against its schema', () => {
       'a',
       '<nil>: Invalid value: "": "spec.a" must validate one and only one schema (oneOf). Found 2 valid alternatives',
     ],
-  ])('%j refuses %j', (schema, value, message) => {
+  ])('%j rejects %j', (schema, value, message) => {
     expect(messages(thing({ a: schema }).validate(ofSpec({ a: value }), null))).toEqual([message])
   })
 
@@ -215,18 +215,18 @@ describe('checking a custom resource against its schema', () => {
       { ownerReferences: [{ apiVersion: 'v1', kind: 'A', name: 'a' }] },
       /^metadata\.ownerReferences\.uid: Invalid value: "": must not be empty$/,
     ],
-  ])('metadata %j is refused', (metadata, message) => {
+  ])('rejects metadata %j', (metadata, message) => {
     expect(messages(thing({}).validate(ofSpec({}, metadata), null))).toEqual([expect.stringMatching(message)])
   })
 
-  it('accepts what was wrong before and did not change', () => {
+  it('accepts an invalid value that is unchanged', () => {
     const custom = thing({ a: { type: 'integer', maximum: 5 }, b: { type: 'string' } })
     const old = ofSpec({ a: 9, b: 'x' })
     expect(messages(custom.validate(ofSpec({ a: 9, b: 'y' }), old))).toEqual([])
     expect(messages(custom.validate(ofSpec({ a: 8, b: 'x' }), old))).toHaveLength(1)
   })
 
-  it('makes one status of all', () => {
+  it('combines all errors into one status', () => {
     const { errors } = thing({ a: { type: 'integer' } }, { required: ['b'] }).validate(
       ofSpec({ a: 'x' }),
       null,
@@ -248,7 +248,7 @@ describe('checking a custom resource against its schema', () => {
   })
 })
 
-describe('rules of a custom resource', () => {
+describe('CEL validation rules', () => {
   const rule = (rule: string, more: object = {}): object => ({
     'x-kubernetes-validations': [{ rule, ...more }],
   })
@@ -262,31 +262,31 @@ describe('rules of a custom resource', () => {
       [],
     ],
     [
-      'other sets are not',
+      'sets with different elements are not equal',
       thing({ a: set, b: set }, rule('self.a == self.b')),
       { a: ['x', 'y'], b: ['x', 'z'] },
       ['spec: Invalid value: failed rule: self.a == self.b'],
     ],
     [
-      'a null is absent',
+      'has() is false for null',
       thing({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
       { s: null },
       [],
     ],
     [
-      'a text is not',
+      'has() is true for a string',
       thing({ s: { type: 'string', nullable: true } }, rule('!has(self.s)')),
       { s: 'x' },
       ['spec: Invalid value: failed rule: !has(self.s)'],
     ],
     [
-      'a scalar is told with its value',
+      'includes a scalar value in the message',
       thing({ x: { type: 'integer', ...rule('self < 5') } }),
       { x: 8 },
       ['spec.x: Invalid value: 8: failed rule: self < 5'],
     ],
     [
-      'the message, its expression, the reason and the field',
+      'uses messageExpression, reason and fieldPath',
       thing(
         { x: { type: 'integer' } },
         rule('self.x < 5', {
@@ -306,7 +306,7 @@ describe('rules of a custom resource', () => {
       ['spec: Invalid value: m'],
     ],
     [
-      'what fails is told',
+      'reports evaluation errors',
       thing({ x: { type: 'array', items: { type: 'integer' } } }, rule('self.x[3] == 1')),
       { x: [1] },
       ['spec: Invalid value: "object": index out of bounds: 3 evaluating rule: self.x[3] == 1'],
@@ -315,7 +315,7 @@ describe('rules of a custom resource', () => {
     expect(messages(custom.validateRules(ofSpec(spec), null))).toEqual(errors)
   })
 
-  it('that look at the old value run on updates alone', () => {
+  it('runs oldSelf rules only on update', () => {
     const custom = thing({ v: { type: 'integer' } }, rule('self.v >= oldSelf.v'))
     const old = ofSpec({ v: 5 })
     expect(messages(custom.validateRules(ofSpec({ v: 1 }), null))).toEqual([])
@@ -323,7 +323,7 @@ describe('rules of a custom resource', () => {
     expect(messages(custom.validateRules(ofSpec({ v: 5 }), old))).toEqual([])
   })
 
-  it('with an optional old value run always', () => {
+  it('runs optionalOldSelf rules on create too', () => {
     const custom = thing(
       { v: { type: 'integer' } },
       rule('oldSelf.hasValue() || self.v == 1', { optionalOldSelf: true }),
@@ -332,7 +332,7 @@ describe('rules of a custom resource', () => {
     expect(messages(custom.validateRules(ofSpec({ v: 2 }), ofSpec({ v: 5 })))).toEqual([])
   })
 
-  it('warn of what failed before and did not change', () => {
+  it('downgrades failures in unchanged values to warnings', () => {
     const onField = thing({ x: { type: 'integer', ...rule('self < 5') }, o: { type: 'string' } })
     const onSpec = thing({ x: { type: 'integer' }, o: { type: 'string' } }, rule('self.x < 5'))
     const old = ofSpec({ x: 9, o: 'a' })
@@ -353,14 +353,14 @@ describe('rules of a custom resource', () => {
   it.each([
     [34, 'spec.x: Invalid value: "integer": failed rule: self < 5'],
     [35, 'spec.x: Invalid value: 8: failed rule: self < 5'],
-  ])('are told as release 1.%d does', (minor, message) => {
+  ])('uses the message format of 1.%d', (minor, message) => {
     const properties = { x: { type: 'integer', ...rule('self < 5') } }
     const schema = { type: 'object', properties: { spec: { type: 'object', properties } } }
     const custom = readDefinition(thingDefinition(schema), 'v1', { minor })
     expect(messages(custom?.validateRules(ofSpec({ x: 8 }), null) ?? { errors: [] })).toEqual([message])
   })
 
-  it('at the root never are forgiven', () => {
+  it('never ratchets root rules', () => {
     const schema = {
       type: 'object',
       properties: { spec: { type: 'object', properties: { x: { type: 'integer' } } } },
@@ -373,7 +373,7 @@ describe('rules of a custom resource', () => {
     ])
   })
 
-  it('stop where all that they may cost is spent', () => {
+  it('stops when the cost budget is exhausted', () => {
     const text = { type: 'string', maxLength: 8000 }
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.s.contains(self.s + "y")' }))
     const custom = thing({ s: text }, { 'x-kubernetes-validations': rules })
@@ -384,7 +384,7 @@ describe('rules of a custom resource', () => {
     expect(found.length).toBeLessThan(30)
   })
 
-  it('are not asked of an object that is wrong already', () => {
+  it('skips rules if the object has schema errors', () => {
     const custom = thing({ a: { type: 'integer' } }, rule('self.a < 5'))
     expect(messages(custom.validateAll(ofSpec({ a: 'x' }), null)).at(-1)).toBe(
       '<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
@@ -392,14 +392,14 @@ describe('rules of a custom resource', () => {
   })
 })
 
-describe('the strategies of a custom resource', () => {
+describe('preparing a write', () => {
   const custom = thing({ a: { type: 'integer' } })
   const old = {
     ...ofSpec({ a: 1 }, { uid: 'u', generation: 4, creationTimestamp: '2026-01-01T00:00:00Z' }),
     status: { ready: true },
   }
 
-  it('a write of the object leaves the status as it is', () => {
+  it('preserves the status on an object update', () => {
     const prepared = custom.prepare({ ...ofSpec({ a: 2 }), status: { ready: false } }, old, '')
     expect(prepared).toMatchObject({
       spec: { a: 2 },
@@ -408,7 +408,7 @@ describe('the strategies of a custom resource', () => {
     })
   })
 
-  it('a write of the status leaves the rest as it is', () => {
+  it('changes only the status on a status update', () => {
     const prepared = custom.prepare(
       { ...ofSpec({ a: 2 }, { labels: { x: 'y' } }), status: { ready: false } },
       old,
@@ -417,21 +417,21 @@ describe('the strategies of a custom resource', () => {
     expect(prepared).toEqual({ ...old, status: { ready: false } })
   })
 
-  it('a new object has no status, and the first generation', () => {
+  it('clears the status and sets generation 1 on create', () => {
     const prepared = custom.prepare({ ...ofSpec({ a: 2 }), status: { ready: true } }, null, '')
     expect(prepared).not.toHaveProperty('status')
     expect(prepared.metadata).toMatchObject({ generation: 1 })
   })
 })
 
-describe('versions of a custom resource', () => {
+describe('version conversion', () => {
   const two = (strategy: string): object =>
     thingDefinition({}, { versions: [{ name: 'v1' }, { name: 'v2' }], conversion: { strategy } })
 
-  it('change their name alone, unless a webhook converts them', () => {
+  it('changes only apiVersion unless a webhook is required', () => {
     const none = readDefinition(two('None'), 'v1')
     const webhook = readDefinition(two('Webhook'), 'v1')
-    if (none === null || webhook === null) throw new Error('there are no such versions')
+    if (none === null || webhook === null) throw new Error('CRD has no version v1')
     expect(convertible(none, ofSpec({}), 'v2')).toMatchObject({ apiVersion: 'example.com/v2', kind: 'Thing' })
     expect(convertible(webhook, ofSpec({}), 'v2')).toBeNull()
     expect(convertible(none, ofSpec({}), 'v3')).toBeNull()
@@ -443,7 +443,7 @@ describe('versions of a custom resource', () => {
     [{ spec: { versions: 'x' } }],
     [{ spec: { versions: [null, { name: 5 }] } }],
     [two('None')],
-  ])('that %j does not have are null', definition => {
+  ])('returns null for a version that is missing from %j', definition => {
     expect(readDefinition(definition, 'v9')).toBeNull()
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isOfFormat, knownFormat } from './formats.ts'
 
-describe('formats of texts', () => {
+describe('string formats', () => {
   it.each([
     ['date', ['2024-02-29'], ['2023-02-29', '2024-13-01', '2024-2-9']],
     [
@@ -35,7 +35,7 @@ describe('formats of texts', () => {
     [['integer'], 'date', 36, ''],
     [['object'], 'date', 36, ''],
     [['integer', 'string'], 'date', 36, 'date'],
-  ])('of %j, %s counts on 1.%d as %j', (types, format, minor, known) => {
+  ])('resolves types %j with format %s on 1.%d to %j', (types, format, minor, known) => {
     expect(knownFormat(types, format, minor)).toBe(known)
   })
 })

@@ -12,7 +12,7 @@ const nested = (levels: number, leaf: unknown): unknown => {
   return value
 }
 
-describe('content of a cluster that nobody should trust', () => {
+describe('untrusted cluster data', () => {
   const oddSchemas: readonly unknown[] = [
     null,
     'x',
@@ -78,7 +78,7 @@ describe('content of a cluster that nobody should trust', () => {
   ]
 
   it.each(oddSchemas.map((schema, index) => [index, schema] as const))(
-    'a definition of odd shape (%d) throws nothing',
+    'does not throw on malformed CRD schema %d',
     (_, schema) => {
       const custom = readDefinition(thingDefinition(schema), 'v1')
       for (const object of oddObjects as readonly JsonObject[])
@@ -125,7 +125,7 @@ describe('content of a cluster that nobody should trust', () => {
     reportBudget('schema.long-text', performance.now() - began, 'ms', 5000)
   })
 
-  it('long names are checked at once', () => {
+  it('validates long names quickly', () => {
     const name = `${'a.'.repeat(100_000)}!`
     const began = performance.now()
     expect(

@@ -37,14 +37,14 @@ it.each([
   ['..a', ["must not start with '..'"]],
   ['../a', [form, "must not start with '..'"]],
   ['k'.repeat(254), ['must be no more than 253 characters']],
-])('a key %j of a ConfigMap or a Secret is a name of a file', (key, faults) => {
+])('validates the ConfigMap or Secret key %j as a file name', (key, faults) => {
   for (const kind of ['ConfigMap', 'Secret'])
     expect(problems(kind, { data: { [key]: 'eA==' } })).toEqual(
       faults.map(fault => `data[${key}]: Invalid value: ${JSON.stringify(key)}: ${fault}`),
     )
 })
 
-it('a key is text or bytes, not both', () => {
+it('rejects a key that is in both data and binaryData', () => {
   expect(problems('ConfigMap', { data: { a: 'x' }, binaryData: { a: 'eA==', 'b ': '' } })).toEqual([
     'data[a]: Invalid value: "a": duplicate of key present in binaryData',
     `binaryData[b ]: Invalid value: "b ": ${form}`,
@@ -70,7 +70,7 @@ it.each([
   ],
   ['Secret', { data: { a: 'eA==' } }, { immutable: true }, [`immutable: ${isFixed}`, `data: ${isFixed}`]],
   ['Secret', { type: 'b' }, { type: 'a' }, ['type: Invalid value: "b": field is immutable']],
-] as const)('%s %j in place of %j', (kind, now, old, expected) => {
+] as const)('validates an update of a %s to %j from %j', (kind, now, old, expected) => {
   expect(problems(kind, now, old)).toEqual(expected)
 })
 

@@ -11,7 +11,7 @@ const noSelector =
   '.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod'
 
 // test/cases/admission/own/O16.yaml verifies these messages against a real API server.
-describe('warnings of a kind with pods', () => {
+describe('podWarnings', () => {
   it.each([
     ['a pod', { kind: '/Pod', object: json({ spec }), old: null }, [`spec${noSelector}`]],
     ['an update of a pod', { kind: '/Pod', object: json({ spec }), old: json({}) }, []],
@@ -20,22 +20,26 @@ describe('warnings of a kind with pods', () => {
       { kind: 'apps/Deployment', object: deployment(), old: null },
       [`spec.template.spec${noSelector}`],
     ],
-    ['a deployment as it was', { kind: 'apps/Deployment', object: deployment(), old: deployment() }, []],
+    ['an unchanged deployment', { kind: 'apps/Deployment', object: deployment(), old: deployment() }, []],
     [
-      'a deployment that changes elsewhere',
+      'a deployment changed outside its template',
       { kind: 'apps/Deployment', object: deployment({ replicas: 2 }), old: deployment() },
       [`spec.template.spec${noSelector}`],
     ],
     ['a kind without pods', { kind: '/ConfigMap', object: deployment(), old: null }, []],
-    ['what is no object', { kind: '/Pod', object: json({ spec: [1], metadata: 'x' }), old: null }, []],
-    ['a kind called like a property', { kind: 'constructor', object: json({}), old: null }, []],
+    ['a malformed pod', { kind: '/Pod', object: json({ spec: [1], metadata: 'x' }), old: null }, []],
+    [
+      'a kind named after an Object.prototype member',
+      { kind: 'constructor', object: json({}), old: null },
+      [],
+    ],
   ])('%s', (_what, written, expected) => {
     const found = podWarnings({ ...written, minor: 36 }).filter(each => !each.startsWith('metadata.name'))
     expect(found).toEqual(expected)
   })
 })
 
-describe('an address', () => {
+describe('addressWarnings', () => {
   it.each([
     ['10.0.0.1', []],
     ['010.0.0.1', ['a: non-standard IP address "010.0.0.1" is invalid: use "10.0.0.1"']],

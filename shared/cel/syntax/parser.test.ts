@@ -40,7 +40,7 @@ function shown(expr: Expr): string {
 
 const tree = (source: string): string => shown(parse(source, { macros, optionalSyntax: true }))
 
-describe('what binds to what', () => {
+describe('precedence and associativity', () => {
   it.each([
     ['1 + 2 * 3', '(_+_ 1 (_*_ 2 3))'],
     ['a || b && c', '(_||_ a (_&&_ b c))'],
@@ -65,7 +65,7 @@ describe('what binds to what', () => {
   })
 })
 
-describe('faults in the words of the server', () => {
+describe('syntax errors match the API server', () => {
   it.each([
     ['1 +', '1:4: Syntax error: mismatched input'],
     ['+ 1', "1:1: Syntax error: extraneous input '+' expecting"],
@@ -84,7 +84,7 @@ describe('faults in the words of the server', () => {
     expect(fault(source)).toContain(part)
   })
 
-  it('marks the place below the line, in columns of code points', () => {
+  it('positions the caret by code point', () => {
     expect(fault("'😀' + ;").split('\n').slice(0, 3)).toEqual([
       "ERROR: <input>:1:7: Syntax error: token recognition error at: ';'",
       " | '😀' + ;",

@@ -21,17 +21,17 @@ describe('equality', () => {
     expect(equal(one, other)).toBe(expected)
   })
 
-  it('looks into lists and maps', () => {
+  it('compares lists and maps deeply', () => {
     expect(equal(fromJson({ a: [1, { b: null }] }), fromJson({ a: [1, { b: null }] }))).toBe(true)
     expect(equal(fromJson([1, 2]), fromJson([2, 1]))).toBe(false)
   })
 
-  it('orders texts by code points', () => {
+  it('orders strings by code point', () => {
     expect(compareStrings('\uffff', '😀')).toBe(-1)
   })
 })
 
-describe('numbers and times in words', () => {
+describe('number and time formatting', () => {
   it.each([
     [1, '1'],
     [1e6, '1e+06'],
@@ -39,7 +39,7 @@ describe('numbers and times in words', () => {
     [1e-5, '1e-05'],
     [-0, '-0'],
     [Number.POSITIVE_INFINITY, '+Inf'],
-  ])('%s is %s', (value, text) => {
+  ])('formats %s as %s', (value, text) => {
     expect(printDouble(value)).toBe(text)
   })
 
@@ -49,7 +49,7 @@ describe('numbers and times in words', () => {
     ['1ns', '0.000000001s'],
     ['1d', 'refused'],
     ['2562047h47m16.854775808s', 'refused'],
-  ])('the duration %s is %s', (text, expected) => {
+  ])('parses duration %s: %s', (text, expected) => {
     const parsed = parseDuration(text)
     expect(parsed === null ? 'refused' : printDuration(parsed)).toBe(expected)
   })
@@ -60,14 +60,14 @@ describe('numbers and times in words', () => {
     ['2026-02-30T00:00:00Z', 'refused'],
     ['2026-01-02', 'refused'],
     ['0000-12-31T23:59:59Z', 'timestamp overflow'],
-  ])('the moment %s is %s', (text, expected) => {
+  ])('parses timestamp %s: %s', (text, expected) => {
     const parsed = parseTimestamp(text)
     const told =
       parsed === null ? 'refused' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
     expect(told).toBe(expected)
   })
 
-  it('shows values as messages of the server do', () => {
+  it('formats values like API server messages', () => {
     const moment = new TimestampValue(1_767_323_045_000_000_000n)
     expect(showValue(moment)).toBe('2026-01-02 03:04:05 +0000 UTC')
     expect(showValue(new Uint8Array([97, 98]))).toBe('[97 98]')
@@ -78,29 +78,29 @@ describe('lists and maps', () => {
   const list = (values: readonly unknown[]): ListValue => {
     const value = fromJson(values)
     if (value instanceof ListValue) return value
-    throw new Error('no list')
+    throw new Error('expected a list')
   }
 
-  it('joins lists without copying them', () => {
+  it('concatenates lists without copying', () => {
     const joined = new JoinedList(new JoinedList(list([1, 2]), list([3])), list([4]))
     expect([...joined]).toEqual([1n, 2n, 3n, 4n])
   })
 
-  it('refuses lists that would fill the memory', () => {
+  it('rejects lists over the size limit', () => {
     let doubled: ListValue | CelError = list([1, 2, 3, 4])
     for (let count = 0; count < 40 && doubled instanceof ListValue; count++) doubled = doubled.plus(doubled)
     expect(doubled).toBeInstanceOf(CelError)
   })
 
-  it('gathers in place', () => {
+  it('appends to a mutable list in place', () => {
     const gathered = new GatheredList()
     expect(gathered.plus(list([1]))).toBe(gathered)
     expect(gathered.size).toBe(1)
   })
 
-  it('keeps keys of different types apart, and finds them across types', () => {
+  it('looks up numeric keys across types', () => {
     const map = fromJson({})
-    if (!(map instanceof MapValue)) throw new Error('no map')
+    if (!(map instanceof MapValue)) throw new Error('expected a map')
     const one = insertEntry(map, 1n, 'int')
     if (one instanceof CelError) throw new Error(one.message)
     expect(one.get(1)).toBe('int')
@@ -108,7 +108,7 @@ describe('lists and maps', () => {
     expect(insertEntry(one, 1, 'again')).toMatchObject({ message: 'insert failed: key 1 already exists' })
   })
 
-  it('describes values in a few words for people', () => {
+  it('truncates long value previews', () => {
     expect(describeValue(fromJson({ a: 'x', b: [1, 2, 3, 4, 5, 6] }))).toBe(
       '{"a": "x", "b": [1, 2, 3, 4, 5, … 6 in all]}',
     )

@@ -84,7 +84,7 @@ it.each([
   [['Deny'], 'denied'],
   [['Warn', 'Audit'], 'warned'],
   [['Audit'], 'audited'],
-] as const)('what a binding does with a failed validation is the effect: %s', (actions, effect) => {
+] as const)('maps validationActions %s to an effect', (actions, effect) => {
   const world = worldOf([policy('few', 'object.spec.replicas < 3'), binding('few', actions)])
   expect(audit(world, deployment('x', 2)).findings).toEqual([])
   expect(audit(world, deployment('x', 3))).toMatchObject({
@@ -101,7 +101,7 @@ it.each([
   })
 })
 
-it('policies that only take updates see the object sent again unchanged', () => {
+it('evaluates update-only policies with a no-op UPDATE', () => {
   const world = worldOf([
     policy('same', 'object == oldObject && request.operation == "UPDATE"', ['UPDATE']),
     binding('same', ['Deny']),
@@ -120,7 +120,7 @@ it('policies that only take updates see the object sent again unchanged', () => 
   })
 })
 
-it('an error that the failure policy ignores is a finding, and one that it does not ignore denies', () => {
+it('reports an evaluation error as denied with Fail and as an error with Ignore', () => {
   const broken = policy('broken', 'object.spec.nothing == 1')
   const ignored = { ...broken, spec: { ...(broken.spec as object), failurePolicy: 'Ignore' } }
   for (const [object, effect] of [
@@ -132,7 +132,7 @@ it('an error that the failure policy ignores is a finding, and one that it does 
     ])
 })
 
-it('a draft stands in for what has its name, and comes to the rest', () => {
+it("replaces objects of the same name with a draft's, and adds the rest", () => {
   const world = worldOf([policy('few', 'true'), binding('few', ['Deny'])])
   const drafted = withDraft(world, [
     policy('few', 'false'),
@@ -151,7 +151,7 @@ it('a draft stands in for what has its name, and comes to the rest', () => {
   expect(compareFindings(after, after).map(({ change }) => change)).toEqual(['same', 'same'])
 })
 
-it('of webhooks of a draft it is told for which objects they would be called', () => {
+it("reports the objects for which a draft's webhooks would be called", () => {
   const hook = (name: string): KubeObject => ({
     apiVersion: `${group}/v1`,
     kind: 'ValidatingWebhookConfiguration',
@@ -175,7 +175,7 @@ it('of webhooks of a draft it is told for which objects they would be called', (
   expect(auditor.audit(deployment('y', 1), deployments).findings).toEqual([])
 })
 
-it('only kinds that rules name are gone through, each in one version, and none that comes and goes', () => {
+it('audits one version of each matched resource and skips high-churn resources', () => {
   const all = policy('all', 'true')
   const everything = {
     ...all,
@@ -208,7 +208,7 @@ const finding = (over: Partial<AuditFinding> = {}): AuditFinding => ({
   ...over,
 })
 
-it('findings that are alike are one group, with their namespaces and examples', () => {
+it('groups similar findings with their namespaces and examples', () => {
   const tally = new AuditTally()
   const object = (namespace: string) => ({ apiVersion: 'v1', kind: 'Pod', namespace, name: 'x' })
   tally.add([finding(), finding({ object: object('b') }), finding({ object: object('b') })], 3, 6)
@@ -245,7 +245,7 @@ const reportOf = (...findings: readonly AuditFinding[]): AuditReport => ({
   assumptions: [],
 })
 
-it('CSV says behind the findings what keeps them from being all', () => {
+it('appends gaps after the findings in CSV', () => {
   const text = auditCsv({ ...reportOf(finding({ message: 'no' })), gaps: ['pods: not read.'] })
   expect(text.split('\r\n').slice(1)).toEqual([
     ',denied,ValidatingAdmissionPolicy,p,b,,,no,,v1,Pod,a,x',
@@ -254,7 +254,7 @@ it('CSV says behind the findings what keeps them from being all', () => {
   ])
 })
 
-it('CSV quotes what has to be, and no cell is a formula', () => {
+it('quotes CSV cells and escapes formulas', () => {
   const text = auditCsv(reportOf(finding({ message: '=1+1, "so"\nit is' })))
   expect(text).toBe(
     'change,effect,kind,policy,binding,param,webhook,message,field,apiVersion,objectKind,namespace,name\r\n' +
@@ -263,12 +263,12 @@ it('CSV quotes what has to be, and no cell is a formula', () => {
 })
 
 it.each(['=1', '+1', '-1', '@a', '＝1', '＋1', '－1', '＠a', '\t=1', '\r=1', '\n=1'])(
-  'a cell that begins as a formula may is text: %j',
+  'escapes a CSV cell that starts like a formula: %j',
   message =>
     expect(auditCsv(reportOf(finding({ message })))).toMatch(/denied,ValidatingAdmissionPolicy,p,b,,,"?'/),
 )
 
-it('what is beyond the limits is counted, and told in each file that tells remarks', () => {
+it('counts findings beyond the limits and reports the truncation in JSON and SARIF', () => {
   const tally = new AuditTally({ findings: 2, groups: 1 })
   const findings = ['a', 'b', 'b', 'a'].map(message => finding({ message }))
   tally.add(findings, 4, 4)
@@ -297,7 +297,7 @@ it('what is beyond the limits is counted, and told in each file that tells remar
   ])
 })
 
-it('JSON has a version, and SARIF a rule for each policy and a level for each effect', () => {
+it('includes a version in JSON, and rules and levels in SARIF', () => {
   const findings = [finding(), finding({ policy: 'q', effect: 'warned', change: 'new' }), finding()]
   const tally = new AuditTally()
   tally.add(findings, 1, 1)

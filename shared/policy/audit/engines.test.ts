@@ -56,7 +56,7 @@ it('never passes a rule that it cannot evaluate', () => {
   })
 })
 
-it('leaves a rule to its generated native policy only if that policy is bound', () => {
+it('defers to a generated native policy only if that policy is bound', () => {
   const source = { ...celPolicy(), status: { generated: true } }
   const native = objectNamed('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-never')
   const binding = objectNamed(native.apiVersion, `${native.kind}Binding`, 'vpol-never-binding')

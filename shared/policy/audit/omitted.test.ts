@@ -7,4 +7,4 @@ it.each([
     { findings: 201_000, omitted: 1000 },
     ['Exports include only the first 200,000 findings. 1,000 more are counted but not listed.'],
   ],
-])('of %j it is said what files lack', (totals, words) => expect(omittedWords(totals)).toEqual(words))
+])('describes omitted findings for %j', (totals, words) => expect(omittedWords(totals)).toEqual(words))

@@ -5,9 +5,9 @@ it.each([
   ['plain, with [brackets] (and others)', 'plain, with [brackets] (and others)'],
   ['[click](https://example.com)', '[click\\](https://example.com)'],
   ['[a](1) [b](2)', '[a\\](1) [b\\](2)'],
-])('the message %j holds no link', (text, expected) => expect(sarifText(text)).toBe(expected))
+])('escapes links in %j', (text, expected) => expect(sarifText(text)).toBe(expected))
 
-it('a log with gaps counts as not successful, and names them', () => {
+it('marks a run with gaps as unsuccessful and lists them', () => {
   const setup = { toolVersion: '1', rules: [], results: [], notes: ['n'] }
   const run = (gaps: readonly string[]) => JSON.parse(sarifLog({ ...setup, gaps })).runs[0].invocations[0]
   expect(run([]).executionSuccessful).toBe(true)

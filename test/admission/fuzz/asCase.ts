@@ -17,7 +17,7 @@ export function asCase({ id, request, seen, objects }: Recorded, requestsPerCell
     {
       id: `${cellName}-${requestId}`,
       class: 'R',
-      text: 'met by the fuzzer',
+      text: 'found by the fuzzer',
       variants: [
         { id: cellName, setup: [...written, ...installed], requests: [{ ...asked, expect: expected(seen) }] },
       ],

@@ -19,7 +19,7 @@ export class Dice {
 
   pick<T>(from: readonly T[]): T {
     const picked = from[this.below(from.length)]
-    if (picked === undefined) throw new Error('there is nothing to pick from')
+    if (picked === undefined) throw new Error('cannot pick from an empty list')
     return picked
   }
 

@@ -19,7 +19,7 @@ export function thingDefinition(schema: unknown, more: Readonly<Record<string, u
 export function thing(properties: unknown, more: Readonly<Record<string, unknown>> = {}): CustomKind {
   const schema = { type: 'object', properties: { spec: { type: 'object', properties, ...more } } }
   const read = readDefinition(thingDefinition(schema), 'v1')
-  if (read === null) throw new Error('there is no such version')
+  if (read === null) throw new Error('CRD has no version v1')
   return read
 }
 

@@ -111,7 +111,7 @@ test('applies scoped actions and the Config for each enforcement point', () => {
   expect(evaluate(excluded, creating(pod()), { point: 'audit' })).toMatchObject([{ outcome: 'fail' }])
 })
 
-test('asks for a Rego query with the replicated data, and uses its answer', () => {
+test('emits a Rego query with the replicated data and uses its result', () => {
   const objects = [
     template([rego]),
     constraint(),

@@ -14,7 +14,7 @@ const accounts = (...given: readonly object[]) => worldOf(['ServiceAccount', giv
 const container = (name: string, more: JsonObject = {}): JsonObject => ({ name, ...more })
 
 describe('ServiceAccount', () => {
-  it('gives a pod the default account and its token, in every container', () => {
+  it('sets the default account and mounts its token in every container', () => {
     const request = pod({ containers: [container('a')], initContainers: [container('i')] })
     const result = run(serviceAccount, request, accounts(account()))
     const mount = {
@@ -35,16 +35,16 @@ describe('ServiceAccount', () => {
   })
 
   it.each([
-    ['the pod says no', { automountServiceAccountToken: false }, {}, false],
-    ['the account says no', {}, { automountServiceAccountToken: false }, false],
+    ['the pod opts out', { automountServiceAccountToken: false }, {}, false],
+    ['the account opts out', {}, { automountServiceAccountToken: false }, false],
     [
-      'the pod says yes',
+      'the pod overrides the account',
       { automountServiceAccountToken: true },
       { automountServiceAccountToken: false },
       true,
     ],
     [
-      'every container mounts something there',
+      'every container already uses the mount path',
       {
         containers: [
           container('a', { volumeMounts: [{ mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' }] }),
@@ -53,13 +53,13 @@ describe('ServiceAccount', () => {
       {},
       false,
     ],
-  ])('mounts the token unless told otherwise: %s', (_, spec, more, mounted) => {
+  ])('decides whether to mount the token when %s', (_, spec, more, mounted) => {
     const request = pod({ containers: [container('a')], ...spec })
     const { object } = run(serviceAccount, request, accounts(account(more)))
     expect(specOf(object).volumes !== undefined).toBe(mounted)
   })
 
-  it('uses the token volume that is there', () => {
+  it('reuses an existing token volume', () => {
     const request = pod({ containers: [container('a')], volumes: [{ name: 'kube-api-access-abcde' }] })
     const { object } = run(serviceAccount, request, accounts(account()))
     expect(specOf(object)).toMatchObject({
@@ -77,17 +77,17 @@ describe('ServiceAccount', () => {
 
   it.each([
     [
-      'an account that is not there',
+      'a missing account',
       { serviceAccountName: 'gone' },
       'error looking up service account shop/gone: serviceaccount "gone" not found',
     ],
     [
-      'a volume of a secret that the account does not list',
+      'an unlisted secret in a volume',
       { serviceAccountName: 'strict', volumes: [{ name: 'v', secret: { secretName: 'other' } }] },
       'volume with secret.secretName="other" is not allowed because service account strict does not reference that secret',
     ],
     [
-      'a variable of one',
+      'an unlisted secret in env',
       {
         serviceAccountName: 'strict',
         containers: [
@@ -97,7 +97,7 @@ describe('ServiceAccount', () => {
       'container a with envVar E referencing secret.secretName="other" is not allowed because service account strict does not reference that secret',
     ],
     [
-      'variables of one in an init container',
+      'an unlisted secret in envFrom of an init container',
       {
         serviceAccountName: 'strict',
         initContainers: [container('i', { envFrom: [{ secretRef: { name: 'other' } }] })],
@@ -105,11 +105,11 @@ describe('ServiceAccount', () => {
       'init container i with envFrom referencing secret.secretName="other" is not allowed because service account strict does not reference that secret',
     ],
     [
-      'a pull secret',
+      'an unlisted pull secret',
       { serviceAccountName: 'strict', imagePullSecrets: [{ name: 'other' }] },
       'imagePullSecrets[0].name="other" is not allowed because service account strict does not reference that imagePullSecret',
     ],
-  ])('%s is refused', (_, spec, why) => {
+  ])('rejects %s', (_, spec, why) => {
     const strict = {
       metadata: {
         name: 'strict',
@@ -132,14 +132,14 @@ describe('ServiceAccount', () => {
       'a mirror pod may not use ServiceAccountToken volume projections',
     ],
     ['nothing', { containers: [container('a')] }, undefined],
-  ])('a mirror pod refers to %s', (_, spec, why) => {
+  ])('validates a mirror pod that references %s', (_, spec, why) => {
     const mirror = pod(spec, { name: 'p', annotations: { 'kubernetes.io/config.mirror': 'x' } })
     const result = run(serviceAccount, mirror, accounts())
     expect(result.denied?.message).toBe(why === undefined ? undefined : `pods "p" is forbidden: ${why}`)
     expect(result.object).toBe(mirror.object)
   })
 
-  it('is not known where accounts may not be read', () => {
+  it('is unknown if ServiceAccounts are unreadable', () => {
     const result = run(serviceAccount, pod({}), worldOf(['ServiceAccount', unreadable('serviceaccounts')]))
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'serviceaccounts' }] })
   })
@@ -151,7 +151,7 @@ const asking = (requests: JsonObject, limits: JsonObject = {}, name = 'a') =>
   container(name, { resources: { requests, limits } })
 
 describe('LimitRanger', () => {
-  it('fills in what containers do not ask for and says so', () => {
+  it('applies defaults and records them in an annotation', () => {
     const request = pod({ containers: [asking({ cpu: '1' })], initContainers: [container('i')] })
     const limit = { type: 'Container', default: { cpu: '2', memory: '1Gi' }, defaultRequest: { cpu: '100m' } }
     const { object, steps } = run(limitDefaults, request, range(limit))
@@ -179,14 +179,14 @@ describe('LimitRanger', () => {
       'minimum cpu usage per Container is 1.  No request is specified',
     ],
     [
-      'too small a request',
+      'request below the minimum',
       { cpu: '500m' },
       {},
       { min: { cpu: '1' } },
       'minimum cpu usage per Container is 1, but request is 500m',
     ],
     [
-      'too small a limit',
+      'limit below the minimum',
       { cpu: '1' },
       { cpu: '0.5' },
       { min: { cpu: '1' } },
@@ -200,41 +200,41 @@ describe('LimitRanger', () => {
       'maximum cpu usage per Container is 1.  No limit is specified',
     ],
     [
-      'too great a limit',
+      'limit above the maximum',
       {},
       { memory: '2Gi' },
       { max: { memory: '1Gi' } },
       'maximum memory usage per Container is 1Gi, but limit is 2Gi',
     ],
     [
-      'too great a request',
+      'request above the maximum',
       { cpu: '2' },
       { cpu: '1' },
       { max: { cpu: '1' } },
       'maximum cpu usage per Container is 1, but request is 2',
     ],
     [
-      'too great a ratio',
+      'ratio above the maximum',
       { cpu: '1' },
       { cpu: '3' },
       { maxLimitRequestRatio: { cpu: '2' } },
       'cpu max limit to request ratio per Container is 2, but provided ratio is 3.000000',
     ],
     [
-      'no ratio',
+      'ratio without a request',
       {},
       { cpu: '3' },
       { maxLimitRequestRatio: { cpu: '2' } },
       'cpu max limit to request ratio per Container is 2, but no request is specified or request is 0',
     ],
-    ['what is in bounds', { cpu: '1' }, { cpu: '2' }, { min: { cpu: '1' }, max: { cpu: '2' } }, undefined],
+    ['values within bounds', { cpu: '1' }, { cpu: '2' }, { min: { cpu: '1' }, max: { cpu: '2' } }, undefined],
   ])('%s', (_, requests, limits, limit, why) => {
     const request = pod({ containers: [asking(requests, limits)] })
     const result = run(limitBounds, request, range({ type: 'Container', ...limit }))
     expect(result.denied?.message).toBe(why === undefined ? undefined : `pods "p" is forbidden: ${why}`)
   })
 
-  it('of a pod the sum counts, or the greatest init container', () => {
+  it('uses the larger of the container sum and the largest init container', () => {
     const spec = {
       containers: [asking({ cpu: '1' }), asking({ cpu: '1' }, {}, 'b')],
       initContainers: [asking({ cpu: '3' })],
@@ -246,7 +246,7 @@ describe('LimitRanger', () => {
     expect(sum?.message).toMatch(/per Pod is 6, but request is 5$/)
   })
 
-  it('of a claim the request counts', () => {
+  it('checks the storage request of a PVC', () => {
     const claim = requestOf(
       { spec: { resources: { requests: { storage: '5Gi' } } } },
       { resource: { group: '', version: 'v1', resource: 'persistentvolumeclaims' }, name: 'data' },
@@ -258,15 +258,15 @@ describe('LimitRanger', () => {
   })
 
   it.each([
-    ['pods that are updated', { operation: 'UPDATE' as const }, 0],
+    ['an update', { operation: 'UPDATE' as const }, 0],
     ['a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
-    ['what is going', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
-  ])('looks at new pods and a resize: %s', (_, changes, count) => {
+    ['a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
+  ])('checks only new pods and resizes: %s', (_, changes, count) => {
     const request = { ...pod({ containers: [] }), ...changes }
     expect(run(limitBounds, request, range({ type: 'Container' })).steps).toHaveLength(count)
   })
 
-  it('is not known where ranges may not be read, and nothing where there are none', () => {
+  it('is unknown if LimitRanges are unreadable and skipped if there are none', () => {
     expect(run(limitDefaults, pod({}), worldOf(['LimitRange', unreadable('limitranges')])).gaps).toHaveLength(
       1,
     )

@@ -27,27 +27,32 @@ describe('NamespaceLifecycle', () => {
   const namespace = (name: string) =>
     requestOf({}, on('', 'namespaces', 'Namespace', { operation: 'DELETE', namespace: name, name }))
   it.each([
-    ['a namespace that is there', pod(), [there], undefined],
-    ['a namespace that is not', pod(), [], 'namespaces "shop" not found'],
-    ['an update in one that is not', pod({}, { operation: 'UPDATE' }), [], 'namespaces "shop" not found'],
+    ['allows a create in an active namespace', pod(), [there], undefined],
+    ['denies a create in a missing namespace', pod(), [], 'namespaces "shop" not found'],
     [
-      'a new object in one that is going',
+      'denies an update in a missing namespace',
+      pod({}, { operation: 'UPDATE' }),
+      [],
+      'namespaces "shop" not found',
+    ],
+    [
+      'denies a create in a terminating namespace',
       pod(),
       [going],
       'pods "p" is forbidden: unable to create new content in namespace shop because it is being terminated',
     ],
-    ['an update in one that is going', pod({}, { operation: 'UPDATE' }), [going], undefined],
-    ['a delete', pod({}, { operation: 'DELETE' }), [], undefined],
-    ['an object of the cluster', pod({}, { namespace: '' }), [], undefined],
+    ['allows an update in a terminating namespace', pod({}, { operation: 'UPDATE' }), [going], undefined],
+    ['allows a delete', pod({}, { operation: 'DELETE' }), [], undefined],
+    ['allows a cluster-scoped object', pod({}, { namespace: '' }), [], undefined],
     [
-      'the end of kube-system',
+      'denies deleting kube-system',
       namespace('kube-system'),
       [],
       'namespaces "kube-system" is forbidden: this namespace may not be deleted',
     ],
-    ['the end of another', namespace('shop'), [], undefined],
+    ['allows deleting other namespaces', namespace('shop'), [], undefined],
     [
-      'an access review',
+      'allows an access review',
       pod({}, on('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview')),
       [],
       undefined,
@@ -56,7 +61,7 @@ describe('NamespaceLifecycle', () => {
     expect(run(namespaceLifecycle, request, worldOf(['Namespace', namespaces])).denied?.message).toBe(message)
   })
 
-  it('is not known where namespaces may not be read', () => {
+  it('is unknown if namespaces are unreadable or loading', () => {
     const result = run(namespaceLifecycle, pod(), worldOf(['Namespace', unreadable('namespaces')]))
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'namespaces' }] })
     const waiting = run(namespaceLifecycle, pod(), worldOf(['Namespace', loading]))
@@ -66,7 +71,7 @@ describe('NamespaceLifecycle', () => {
 })
 
 describe('taints and tolerations', () => {
-  it('every new node is not ready', () => {
+  it('adds the not-ready taint to a new node', () => {
     const node = requestOf({ spec: {} }, on('', 'nodes', 'Node', { namespace: '' }))
     const taints = [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }]
     expect(specOf(run(taintNodes, node).object).taints).toEqual(taints)
@@ -76,7 +81,7 @@ describe('taints and tolerations', () => {
 
   it.each([
     ['none', [], ['not-ready', 'unreachable']],
-    ['one of them', [{ key: 'node.kubernetes.io/not-ready', effect: 'NoExecute' }], ['unreachable']],
+    ['one taint', [{ key: 'node.kubernetes.io/not-ready', effect: 'NoExecute' }], ['unreachable']],
     ['any effect', [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists' }], ['not-ready']],
     ['everything', [{ operator: 'Exists' }], []],
     [
@@ -84,7 +89,7 @@ describe('taints and tolerations', () => {
       [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }],
       ['not-ready', 'unreachable'],
     ],
-  ])('a pod that tolerates %s gets the rest', (_, tolerations, added) => {
+  ])('adds missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
     const { object } = run(defaultTolerationSeconds, pod({ tolerations }))
     const all = specOf(object).tolerations as readonly JsonObject[]
     expect(all.slice(tolerations.length)).toEqual(
@@ -97,7 +102,7 @@ describe('taints and tolerations', () => {
     )
   })
 
-  it('depends on a pod that is not given', () => {
+  it('is unknown without a pod object', () => {
     const { steps, object } = run(defaultTolerationSeconds, pod({}, { isObjectKnown: false }))
     expect(steps).toMatchObject([{ outcome: 'unknown' }])
     expect(specOf(object)).toEqual({})
@@ -123,38 +128,38 @@ describe('Priority', () => {
     ['its class', { priorityClassName: 'high' }, classes, { priority: 1000, preemptionPolicy: 'Never' }],
     ['the lowest default', {}, classes, { priorityClassName: 'lower', priority: 5 }],
     [
-      'nothing',
+      'the built-in default',
       {},
       worldOf(['PriorityClass', [high]]),
       { priority: 0, preemptionPolicy: 'PreemptLowerPriority' },
     ],
-  ])('a pod has the priority of %s', (_, spec, world, expected) => {
+  ])('sets the priority from %s', (_, spec, world, expected) => {
     expect(specOf(run(priority, pod(spec), world).object)).toMatchObject(expected)
   })
 
   it.each([
-    ['a class that is not there', { priorityClassName: 'gone' }, 'no PriorityClass with name gone was found'],
+    ['a missing class', { priorityClassName: 'gone' }, 'no PriorityClass with name gone was found'],
     [
-      'another number',
+      'a conflicting priority',
       { priorityClassName: 'high', priority: 7 },
       'the integer value of priority (7) must not be provided in pod spec; priority admission controller computed 1000 from the given PriorityClass name',
     ],
     [
-      'another preemption policy',
+      'a conflicting preemption policy',
       { priorityClassName: 'high', preemptionPolicy: 'PreemptLowerPriority' },
       'the string value of PreemptionPolicy (PreemptLowerPriority) must not be provided in pod spec; priority admission controller computed Never from the given PriorityClass name',
     ],
-  ])('%s is refused', (_, spec, why) => {
+  ])('rejects %s', (_, spec, why) => {
     expect(run(priority, pod(spec), classes).denied?.message).toBe(`pods "p" is forbidden: ${why}`)
   })
 
-  it('an update keeps what was stored', () => {
+  it('preserves the stored priority on update', () => {
     const oldObject = { spec: { priority: 5, preemptionPolicy: 'Never' } }
     const { object } = run(priority, pod({}, { operation: 'UPDATE', oldObject }), classes)
     expect(specOf(object)).toEqual({ priority: 5, preemptionPolicy: 'Never' })
   })
 
-  it('there is one default class', () => {
+  it('allows only one default class', () => {
     const made = requestOf(
       { metadata: { name: 'new' }, globalDefault: true },
       {
@@ -180,7 +185,7 @@ describe('RuntimeClass', () => {
   }
   const world = worldOf(['RuntimeClass', [fast, { metadata: { name: 'plain' } }]])
 
-  it('gives a pod overhead, node selector and tolerations', () => {
+  it('applies overhead, node selector and tolerations', () => {
     const { object } = run(
       runtimeClass,
       pod({ runtimeClassName: 'fast', nodeSelector: { zone: 'a' } }),
@@ -194,22 +199,18 @@ describe('RuntimeClass', () => {
   })
 
   it.each([
+    ['a missing class', { runtimeClassName: 'gone' }, 'pod rejected: RuntimeClass "gone" not found'],
     [
-      'a class that is not there',
-      { runtimeClassName: 'gone' },
-      'pod rejected: RuntimeClass "gone" not found',
-    ],
-    [
-      'another overhead',
+      'a conflicting overhead',
       { runtimeClassName: 'fast', overhead: { cpu: '1' } },
       "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
     ],
     [
-      'another node',
+      'a conflicting node selector',
       { runtimeClassName: 'fast', nodeSelector: { disk: 'slow' } },
       'conflict: runtimeClass.scheduling.nodeSelector[disk] = fast; pod.spec.nodeSelector[disk] = slow',
     ],
-  ])('%s is refused', (_, spec, why) => {
+  ])('rejects %s', (_, spec, why) => {
     expect(run(runtimeClass, pod(spec), world).denied?.message).toBe(`pods "p" is forbidden: ${why}`)
   })
 
@@ -217,13 +218,13 @@ describe('RuntimeClass', () => {
     ['the overhead of its class', { runtimeClassName: 'fast', overhead: { cpu: '0.25' } }, true],
     ['no overhead', { runtimeClassName: 'fast' }, false],
     ['overhead without a class', { overhead: { cpu: '1' } }, false],
-    ['overhead of a class without', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
-    ['nothing of it', {}, true],
-  ])('in the end a pod has %s', (_, spec, allowed) => {
+    ['overhead that its class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
+    ['no class and no overhead', {}, true],
+  ])('validates a pod with %s', (_, spec, allowed) => {
     expect(run(runtimeClassOverhead, pod(spec), world).denied === undefined).toBe(allowed)
   })
 
-  it('of tolerations that cover each other the wider stays, of equal ones the first', () => {
+  it('drops duplicate tolerations and those covered by a broader one', () => {
     const narrow = { key: 'a', operator: 'Equal', value: 'x', effect: 'NoExecute' }
     const wide = { key: 'a', operator: 'Exists' }
     const short = { key: 'b', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }
@@ -244,23 +245,23 @@ describe('default classes', () => {
   const older = marked('a', '2025-01-01T00:00:00Z')
   const newer = marked('b', '2026-01-01T00:00:00Z', 'storageclass.beta.kubernetes.io/is-default-class')
   it.each([
-    ['the newest default', { spec: {} }, [older, newer], 'b'],
-    ['the first by name of equally old', { spec: {} }, [marked('z', 'x'), marked('y', 'x')], 'y'],
-    ['none where none is the default', { spec: {} }, [{ metadata: { name: 'a' } }], undefined],
-    ['its own', { spec: { storageClassName: 'own' } }, [older], 'own'],
-    ['none where it says so', { spec: { storageClassName: '' } }, [older], ''],
+    ['picks the newest default StorageClass', { spec: {} }, [older, newer], 'b'],
+    ['breaks ties by name', { spec: {} }, [marked('z', 'x'), marked('y', 'x')], 'y'],
+    ['sets nothing without a default class', { spec: {} }, [{ metadata: { name: 'a' } }], undefined],
+    ['keeps an explicit class', { spec: { storageClassName: 'own' } }, [older], 'own'],
+    ['keeps an empty class name', { spec: { storageClassName: '' } }, [older], ''],
     [
-      'none of the old annotation’s',
+      'respects the legacy annotation',
       { metadata: { annotations: { 'volume.beta.kubernetes.io/storage-class': 'x' } }, spec: {} },
       [older],
       undefined,
     ],
-  ])('a claim gets %s', (_, object, classes, expected) => {
+  ])('%s', (_, object, classes, expected) => {
     const result = run(defaultStorageClass, claim(object), worldOf(['StorageClass', classes]))
     expect(specOf(result.object).storageClassName).toBe(expected)
   })
 
-  it('an ingress gets the default class of its own kind', () => {
+  it('sets the default IngressClass', () => {
     const mark = 'ingressclass.kubernetes.io/is-default-class'
     const world = worldOf(['IngressClass', [marked('nginx', '2026-01-01T00:00:00Z', mark)]])
     const ingress = (object: JsonObject) => requestOf(object, on('networking.k8s.io', 'ingresses', 'Ingress'))
@@ -271,7 +272,7 @@ describe('default classes', () => {
     expect(run(defaultIngressClass, ingress(annotated), world).steps).toEqual([])
   })
 
-  it('is not known where classes may not be read', () => {
+  it('is unknown if StorageClasses are unreadable', () => {
     const world = worldOf(['StorageClass', unreadable('storageclasses')])
     expect(run(defaultStorageClass, claim({ spec: {} }), world).gaps).toHaveLength(1)
   })
@@ -302,23 +303,18 @@ describe('storage', () => {
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   it.each([
     ['the same size', claim('1Gi', 'fixed', bound), claim('1024Mi', 'fixed'), undefined],
-    ['less', claim('2Gi', 'fixed', bound), claim('1Gi', 'fixed'), undefined],
-    ['more', claim('1Gi', 'grows', bound), claim('2Gi', 'grows'), undefined],
+    ['smaller', claim('2Gi', 'fixed', bound), claim('1Gi', 'fixed'), undefined],
+    ['larger', claim('1Gi', 'grows', bound), claim('2Gi', 'grows'), undefined],
     [
-      'more, not bound',
+      'larger, unbound',
       claim('1Gi', 'grows'),
       claim('2Gi', 'grows'),
       'Only bound persistent volume claims can be expanded',
     ],
-    [
-      'more, of a class that does not grow',
-      claim('1Gi', 'fixed', bound),
-      claim('2Gi', 'fixed'),
-      notResizable,
-    ],
-    ['more, of a class that is gone', claim('1Gi', 'gone', bound), claim('2Gi', 'gone'), notResizable],
-    ['more, without a class', claim('1Gi', '', bound), claim('2Gi', ''), notResizable],
-  ])('a claim may ask for %s', (_, oldObject, object, why) => {
+    ['larger, class without expansion', claim('1Gi', 'fixed', bound), claim('2Gi', 'fixed'), notResizable],
+    ['larger, missing class', claim('1Gi', 'gone', bound), claim('2Gi', 'gone'), notResizable],
+    ['larger, no class', claim('1Gi', '', bound), claim('2Gi', ''), notResizable],
+  ])('validates a PVC resize: %s', (_, oldObject, object, why) => {
     const request = requestOf(object, {
       ...on('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
       ...{ operation: 'UPDATE', oldObject, name: 'data' },

@@ -25,7 +25,7 @@ const inOne = (securityContext: JsonObject, more: JsonObject = {}) => ({
 
 describe('baseline', () => {
   it.each<[string, JsonObject, string]>([
-    ['nothing', inOne({}), ''],
+    ['no settings', inOne({}), ''],
     [
       'privileged',
       inOne({ privileged: true }),
@@ -43,7 +43,7 @@ describe('baseline', () => {
       'hostPort (container "c" uses hostPorts 443, 80)',
     ],
     [
-      'hosts of probes',
+      'probe hosts',
       inOne({}, { livenessProbe: { httpGet: { host: 'a' } } }),
       'probe or lifecycle host (container "c" uses probe or lifecycle host "a")',
     ],
@@ -99,7 +99,7 @@ const safe = {
 }
 
 describe('restricted', () => {
-  it('asks for what a bare pod does not say, in the words and order of the server', () => {
+  it('reports missing settings with the API server’s messages and order', () => {
     expect(detail(inOne({}), 'restricted')).toBe(
       [
         'allowPrivilegeEscalation != false (container "c" must set securityContext.allowPrivilegeEscalation=false)',
@@ -114,7 +114,7 @@ describe('restricted', () => {
   it.each<[string, JsonObject, string]>([
     ['root', inOne({ ...safe, runAsUser: 0 }), 'runAsUser=0 (container "c" must not set runAsUser=0)'],
     [
-      'a container that says root',
+      'a container with runAsNonRoot=false',
       { securityContext: { runAsNonRoot: true }, ...inOne({ ...safe, runAsNonRoot: false }) },
       'runAsNonRoot != true (container "c" must not set securityContext.runAsNonRoot=false)',
     ],
@@ -132,13 +132,13 @@ describe('restricted', () => {
     expect(detail(spec, 'restricted')).toBe(expected)
   })
 
-  it('of Windows asks less since 1.25', () => {
+  it('relaxes checks for Windows pods since 1.25', () => {
     const spec = { os: { name: 'windows' }, securityContext: { runAsNonRoot: true }, ...inOne({}) }
     expect(detail(spec, 'restricted', 25)).toBe('')
     expect(detail(spec, 'restricted', 24)).not.toBe('')
   })
 
-  it('lets pods with users of their own be root since 1.35', () => {
+  it('allows root in a user namespace since 1.35', () => {
     const spec = { hostUsers: false, ...inOne({ ...safe, runAsNonRoot: false, runAsUser: 0 }) }
     expect(detail(spec, 'restricted')).toBe('')
     expect(detail(spec, 'restricted', 34)).not.toBe('')
@@ -147,37 +147,31 @@ describe('restricted', () => {
     expect(detail(unmasked, 'restricted')).not.toBe('')
   })
 
-  it('of a version that the server does not know is its newest', () => {
+  it('caps the policy version at the server version', () => {
     const spec = inOne({}, { livenessProbe: { httpGet: { host: 'a' } } })
     expect(detail(spec, 'baseline', 99)).not.toBe('')
     expect(violations({ level: 'baseline', version: 'latest' }, checkedPod({}, spec), 33)).toEqual([])
   })
 })
 
-describe('labels of a namespace', () => {
+describe('readPolicy', () => {
   const label = (entries: Record<string, string>) =>
     Object.fromEntries(
       Object.entries(entries).map(([key, value]) => [`pod-security.kubernetes.io/${key}`, value]),
     )
   it.each([
-    ['nothing', {}, 'privileged', 'privileged', 'privileged'],
-    ['what is enforced is warned of', { enforce: 'baseline' }, 'baseline', 'privileged', 'baseline'],
+    ['no settings', {}, 'privileged', 'privileged', 'privileged'],
+    ['warn defaults to the enforce level', { enforce: 'baseline' }, 'baseline', 'privileged', 'baseline'],
     [
-      'unless something is said',
+      'an explicit warn level wins',
       { enforce: 'restricted', warn: 'baseline' },
       'restricted',
       'privileged',
       'baseline',
     ],
+    ['an invalid enforce level means restricted', { enforce: 'x' }, 'restricted', 'privileged', 'privileged'],
     [
-      'an odd level enforces all and warns of nothing',
-      { enforce: 'x' },
-      'restricted',
-      'privileged',
-      'privileged',
-    ],
-    [
-      'odd levels audit and warn of nothing',
+      'invalid audit and warn levels mean privileged',
       { audit: 'x', warn: 'y' },
       'privileged',
       'privileged',
@@ -209,7 +203,7 @@ const bad = inOne({ privileged: true })
 const violation = 'privileged (container "c" must not set securityContext.privileged=true)'
 
 describe('PodSecurity', () => {
-  it('refuses a pod that breaks what is enforced', () => {
+  it('denies a pod that violates the enforced level', () => {
     const result = run(pod(bad))
     expect(result.denied).toEqual({
       code: 403,
@@ -225,7 +219,7 @@ describe('PodSecurity', () => {
     })
   })
 
-  it('warns of and audits a template, and lets it pass', () => {
+  it('allows a violating template with a warning and an audit annotation', () => {
     const labels = {
       'pod-security.kubernetes.io/enforce': 'baseline',
       'pod-security.kubernetes.io/audit': 'baseline',
@@ -254,23 +248,23 @@ describe('PodSecurity', () => {
   })
 
   it.each<[string, Partial<TraceRequest>, boolean]>([
-    ['nothing of it changes', { oldObject: { spec: bad } }, false],
+    ['no change', { oldObject: { spec: bad } }, false],
     ['an image changes', { oldObject: { spec: { containers: [{ name: 'c', image: 'y' }] } } }, true],
-    ['a container comes', { oldObject: { spec: { containers: [] } } }, true],
-    ['it is a resize', { subresource: 'resize', oldObject: { spec: bad } }, false],
-    ['it is its status', { subresource: 'status', oldObject: { spec: {} } }, false],
-  ])('looks at an update of a pod: %s', (_, changes, looked) => {
+    ['a container is added', { oldObject: { spec: { containers: [] } } }, true],
+    ['a resize', { subresource: 'resize', oldObject: { spec: bad } }, false],
+    ['a status update', { subresource: 'status', oldObject: { spec: {} } }, false],
+  ])('checks only significant pod updates: %s', (_, changes, looked) => {
     expect(run(pod(bad, { operation: 'UPDATE', ...changes })).denied !== undefined).toBe(looked)
   })
 
-  it('looks at an ephemeral container that is added', () => {
+  it('checks an added ephemeral container', () => {
     const spec = { containers: [], ephemeralContainers: [container({ privileged: true })] }
     const changes = { operation: 'UPDATE' as const, subresource: 'ephemeralcontainers' }
     expect(run(pod(spec, { ...changes, oldObject: { spec: { containers: [] } } })).denied).toBeDefined()
     expect(run(pod(spec, { ...changes, oldObject: { spec } })).denied).toBeUndefined()
   })
 
-  it('enforces all where the label cannot be read', () => {
+  it('enforces restricted if the label is invalid', () => {
     const result = run(pod({ containers: [container()] }), enforcing('x'))
     expect(result.denied?.message).toMatch(/violates PodSecurity "restricted:latest"/)
     expect(result.auditAnnotations?.['pod-security.kubernetes.io/error']).toBe(
@@ -278,7 +272,7 @@ describe('PodSecurity', () => {
     )
   })
 
-  it('is not known without the namespace, or without the pod', () => {
+  it('is unknown without the namespace or the pod', () => {
     expect(run(pod(bad), worldOf(['Namespace', unreadable('namespaces')])).gaps).toHaveLength(1)
     expect(run(pod(bad), worldOf(['Namespace', loading])).steps).toMatchObject([{ outcome: 'unknown' }])
     expect(run(pod({}, { isObjectKnown: false })).steps).toMatchObject([{ outcome: 'unknown' }])
@@ -288,7 +282,7 @@ describe('PodSecurity', () => {
   })
 })
 
-describe('PodSecurity of a namespace', () => {
+describe('PodSecurity on namespace writes', () => {
   const write = (labels: Record<string, string>, old?: Record<string, string>) =>
     requestOf(namespace(labels), {
       resource: { group: '', version: 'v1', resource: 'namespaces' },
@@ -300,15 +294,15 @@ describe('PodSecurity of a namespace', () => {
   const fault =
     'Namespace "shop" is invalid: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value: "x": must be one of privileged, baseline, restricted'
   it.each([
-    ['is made with an odd label', write(enforce('x')), fault],
-    ['gets an odd label', write(enforce('x'), {}), fault],
-    ['keeps an odd label', write({ ...enforce('x'), a: 'b' }, enforce('x')), undefined],
-    ['has none', write({}), undefined],
+    ['rejects a create with an invalid label', write(enforce('x')), fault],
+    ['rejects adding an invalid label', write(enforce('x'), {}), fault],
+    ['allows an unchanged invalid label', write({ ...enforce('x'), a: 'b' }, enforce('x')), undefined],
+    ['allows a namespace without labels', write({}), undefined],
   ])('%s', (_, request, message) => {
     expect(run(request).denied?.message).toBe(message)
   })
 
-  it('warns of pods that a stricter level would refuse', () => {
+  it('warns about existing pods that violate a stricter level', () => {
     const made = (name: string, spec: JsonObject) => ({ metadata: { name, namespace: 'shop' }, spec })
     const pods = [made('b', bad), made('a', bad), made('c', { hostPID: true }), made('d', {})]
     const world = worldOf(['Pod', pods])

@@ -23,7 +23,7 @@ const on = (group: string, resource: string, object: JsonObject, changes: Partia
   requestOf(object, { resource: { group, version: 'v1', resource }, name: 'x', ...changes })
 
 describe('ResourceQuota', () => {
-  it('refuses what would exceed a quota, with what is asked, used and allowed', () => {
+  it('denies a request over quota and reports the requested, used and limit values', () => {
     const request = pod({ cpu: '600m', memory: '1Gi' })
     const result = run(
       request,
@@ -40,7 +40,7 @@ describe('ResourceQuota', () => {
     ])
   })
 
-  it('says what is charged where there is room', () => {
+  it('reports the charge for a request within quota', () => {
     const { steps } = run(pod({ cpu: '500m' }), quota({ cpu: '2', pods: '5' }, { cpu: '1', pods: '1' }))
     expect(steps).toMatchObject([
       {
@@ -53,28 +53,28 @@ describe('ResourceQuota', () => {
 
   it.each<[string, TraceRequest, object, object, string | undefined]>([
     [
-      'containers must ask for what is tracked',
+      'requires containers to specify tracked resources',
       pod({}),
       { 'limits.cpu': '1', memory: '1' },
       {},
       'failed quota: q: must specify limits.cpu for: c; memory for: c',
     ],
     [
-      'unless the whole pod does',
+      'accepts pod-level resources instead',
       pod({}, { resources: { requests: { cpu: '1' } } }),
       { cpu: '1' },
       { cpu: '0' },
       undefined,
     ],
     [
-      'what is used must be known',
+      'denies if current usage is unknown',
       pod({ cpu: '1' }),
       { cpu: '1', pods: '1' },
       { cpu: '0' },
       'status unknown for quota: q, resources: cpu,pods',
     ],
     [
-      'extended resources are requests',
+      'counts extended resources as requests',
       pod({ 'example.com/gpu': '2' }),
       { 'requests.example.com/gpu': '1' },
       { 'requests.example.com/gpu': '0' },
@@ -87,7 +87,7 @@ describe('ResourceQuota', () => {
       { cpu: '0' },
       'exceeded quota: q, requested: cpu=2, used: cpu=0, limited: cpu=1',
     ],
-    ['a quota of something else', pod({}), { services: '0' }, { services: '0' }, undefined],
+    ['ignores quotas for other resources', pod({}), { services: '0' }, { services: '0' }, undefined],
   ])('%s', (_, request, hard, used, expected) => {
     expect(refusal(request, quota(hard, used))).toBe(expected)
   })
@@ -104,12 +104,7 @@ describe('ResourceQuota', () => {
     ['NotTerminating', { scopes: ['NotTerminating'] }, {}, true],
     ['BestEffort', { scopes: ['BestEffort'] }, { containers: [{ name: 'c' }] }, true],
     ['NotBestEffort', { scopes: ['NotBestEffort'] }, { containers: [{ name: 'c' }] }, false],
-    [
-      'two scopes of which one is not its own',
-      { scopes: ['BestEffort', 'Terminating'] },
-      { containers: [] },
-      false,
-    ],
+    ['only one of two scopes matches', { scopes: ['BestEffort', 'Terminating'] }, { containers: [] }, false],
     ['a priority class', selector('PriorityClass', 'In', ['high']), { priorityClassName: 'high' }, true],
     [
       'another priority class',
@@ -117,8 +112,8 @@ describe('ResourceQuota', () => {
       { priorityClassName: 'low' },
       false,
     ],
-    ['not a priority class, without one', selector('PriorityClass', 'NotIn', ['high']), {}, true],
-    ['any priority class, without one', selector('PriorityClass', 'Exists'), {}, false],
+    ['NotIn without a priority class', selector('PriorityClass', 'NotIn', ['high']), {}, true],
+    ['Exists without a priority class', selector('PriorityClass', 'Exists'), {}, false],
     ['no priority class', selector('PriorityClass', 'DoesNotExist'), {}, true],
     [
       'affinity across namespaces',
@@ -131,7 +126,7 @@ describe('ResourceQuota', () => {
       true,
     ],
     [
-      'affinity within one',
+      'affinity within a namespace',
       { scopes: ['CrossNamespacePodAffinity'] },
       { affinity: { podAffinity: {} } },
       false,
@@ -144,7 +139,7 @@ describe('ResourceQuota', () => {
 
   it.each<[string, TraceRequest, string, string]>([
     ['objects of any kind', on('apps', 'deployments', {}), 'count/deployments.apps', '1'],
-    ['old names of some', on('', 'secrets', {}), 'secrets', '1'],
+    ['legacy resource aliases', on('', 'secrets', {}), 'secrets', '1'],
     ['services', on('', 'services', { spec: {} }), 'services', '1'],
     [
       'node ports',
@@ -153,13 +148,13 @@ describe('ResourceQuota', () => {
       '2',
     ],
     [
-      'balancers',
+      'load balancers',
       on('', 'services', { spec: { type: 'LoadBalancer', ports: [{}] } }),
       'services.loadbalancers',
       '1',
     ],
     [
-      'node ports of a balancer that are given',
+      'explicit node ports of a load balancer',
       on('', 'services', {
         spec: {
           type: 'LoadBalancer',
@@ -185,7 +180,7 @@ describe('ResourceQuota', () => {
     )
   })
 
-  it('charges an update for what it adds', () => {
+  it('charges an update only for the increase', () => {
     const claim = (storage: string) => ({
       metadata: { resourceVersion: '1' },
       spec: { resources: { requests: { storage } } },
@@ -205,24 +200,24 @@ describe('ResourceQuota', () => {
   })
 
   it.each<[string, TraceRequest]>([
-    ['what is in no namespace', on('', 'nodes', {}, { namespace: '' })],
+    ['cluster-scoped objects', on('', 'nodes', {}, { namespace: '' })],
     ['events', on('events.k8s.io', 'events', {})],
     ['reviews', on('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
     ['a delete', pod({}, {}, { operation: 'DELETE' })],
-    ['a pod that is updated', pod({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
-    ['a status', on('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' })],
+    ['a pod update', pod({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
+    ['a status update', on('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' })],
   ])('does not count %s', (_, request) => {
     const all = { pods: '0', 'count/deployments.apps': '0', 'count/events.events.k8s.io': '0' }
     expect(run(request, quota(all, all)).steps).toEqual([])
   })
 
-  it('of pods that have ended only the place counts', () => {
+  it('counts finished pods only toward count/pods', () => {
     const ended = requestOf({ metadata: {}, spec: { containers: [] }, status: { phase: 'Failed' } })
     expect(refusal(ended, quota({ pods: '0' }, { pods: '0' }))).toBeUndefined()
     expect(refusal(ended, quota({ 'count/pods': '0' }, { 'count/pods': '0' }))).toMatch(/^exceeded/)
   })
 
-  it('is not known where quotas may not be read, or the object is not given', () => {
+  it('is unknown if quotas are unreadable or the object is not provided', () => {
     const world = worldOf(['ResourceQuota', unreadable('resourcequotas')])
     const request = pod({})
     expect(resourceQuota.run(request, request.object, world)).toMatchObject({

@@ -18,18 +18,18 @@ const terms = (subject: KubeObject) => factsOf(subject).facts.map(fact => fact.t
 describe('bytes', () => {
   it.each([
     ['text that looks like markup stays text', 'e29mVWZhY10+dFs4OThkZnM=', '{ofUfac]>t[898dfs'],
-    ['bytes that are no UTF-8 are binary', '/v8A', null],
+    ['treats invalid UTF-8 as binary', '/v8A', null],
     ['a byte order mark is kept', '77u/YQ==', '\ufeffa'],
-    ['nothing is the empty text', '', ''],
+    ['decodes empty input as an empty string', '', ''],
   ])('%s', (_name, base64, expected) => {
     expect(textOfBytes(bytesOfBase64(base64)!)).toBe(expected)
   })
 
-  it('base64 that is none is told', () => {
+  it('returns null for invalid base64', () => {
     expect(bytesOfBase64('***')).toBeNull()
   })
 
-  it('are shown with offsets and characters, up to a limit', () => {
+  it('formats a hex dump with offsets and characters, up to a limit', () => {
     expect(hexDump(new Uint8Array([0xfe, 0xff, 0, 65]))).toBe(`00000000  fe ff 00 41${' '.repeat(36)}  ...A`)
     expect(hexDump(new Uint8Array(40), 16).split('\n')).toHaveLength(2)
   })
@@ -39,13 +39,13 @@ describe('bytes', () => {
     [512, '512 bytes'],
     [1536, '1.5 KiB'],
     [3 * 1024 * 1024, '3.0 MiB'],
-  ])('%i are %s', (bytes, text) => {
+  ])('formats %i as %s', (bytes, text) => {
     expect(sizeText(bytes)).toBe(text)
   })
 })
 
 describe('data', () => {
-  it('lists text and binary keys together, empty and odd keys too', () => {
+  it('lists text and binary keys together, including empty values and dotfiles', () => {
     const entries = dataOf(
       object('v1', 'ConfigMap', { data: { b: '', '.hidden': 'x' }, binaryData: { a: '/v8A' } }),
     )
@@ -56,7 +56,7 @@ describe('data', () => {
     ])
   })
 
-  it('of a Secret is masked, and of other kinds there is none', () => {
+  it('masks Secret data and returns null for other kinds', () => {
     const entries = dataOf(object('v1', 'Secret', { data: { k: '(12 bytes, fingerprint 3fa9c1)' } }))
     expect(entries).toMatchObject([{ key: 'k', type: 'masked' }])
     expect(maskedSize(entries![0]!.text)).toBe('12 bytes')
@@ -83,13 +83,13 @@ describe('conditions', () => {
 })
 
 describe('summaries', () => {
-  it('of a kind without one flatten spec and status', () => {
+  it('flatten spec and status for unknown kinds', () => {
     expect(
       terms(object('example.com/v1', 'Thing', { spec: { a: 1, b: { c: 'x' } }, status: { phase: 'Ok' } })),
     ).toEqual(['a', 'b.c', 'status.phase'])
   })
 
-  it('show modes as people write them', () => {
+  it('show file modes in octal', () => {
     expect(modeText(420)).toBe('420 (0644)')
     expect(modeText(256)).toBe('256 (0400)')
   })
@@ -114,7 +114,7 @@ describe('summaries', () => {
     'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy',
     'apiextensions.k8s.io/v1/CustomResourceDefinition',
     'example.com/v1/Thing',
-  ])('of %s survive odd shapes', name => {
+  ])('tolerate a malformed %s', name => {
     const slash = name.lastIndexOf('/')
     const odd = [
       {},
@@ -131,8 +131,8 @@ describe('summaries', () => {
   })
 })
 
-describe('troubles', () => {
-  it('name the container, its state and its last end', () => {
+describe('container failures', () => {
+  it('include the container, its state and its last exit', () => {
     const containerStatuses = [
       {
         name: 'app',

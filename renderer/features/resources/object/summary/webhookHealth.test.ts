@@ -23,7 +23,7 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
     })),
   }) as unknown as WebhookEntry
 
-test('the page of a configuration tells of its own webhooks what their rows tell', () => {
+test("shows the health of only the configuration's own webhooks", () => {
   const all = [
     entry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
     entry('mutatingwebhookconfigurations', 'guard'),

@@ -51,7 +51,7 @@ const pod: KubeObject = {
   },
 }
 
-describe('what happened to an object', () => {
+describe('buildTimeline', () => {
   const entries = entriesOf(
     pod,
     [
@@ -72,7 +72,7 @@ describe('what happened to an object', () => {
   )
   const titles = entries.map(({ title }) => title)
 
-  test('is told from its events, changes, conditions and containers, the latest first', () => {
+  test('combines events, changes, conditions and containers, newest first', () => {
     expect(titles).toEqual([
       'Object changed',
       'main started',
@@ -84,43 +84,43 @@ describe('what happened to an object', () => {
     ])
   })
 
-  test('begins with how it was when it was opened, which is no change', () => {
+  test('does not count the initial revision as a change', () => {
     expect(entries.filter(({ title }) => title === 'Object changed')).toHaveLength(1)
   })
 
-  test('says what went wrong by its meaning', () => {
+  test('marks failures and warnings', () => {
     const meaning = (title: string) => entries.find(entry => entry.title === title)?.meaning
     expect(
       ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(meaning),
     ).toEqual(['bad', 'bad', 'warning', null])
   })
 
-  test('stands in lines: changes, conditions, containers, then events by reason', () => {
+  test('groups entries into lanes: changes, conditions, containers, then events by reason', () => {
     const { lanes } = lanesOf(entries, axisOf('15m', entries, now))
     expect(lanes.map(({ name }) => name)).toEqual(['Changes', 'Conditions', 'main', 'BackOff'])
     expect(lanesOf(entries, axisOf('all', entries, now)).lanes.map(({ name }) => name)).toContain('Revisions')
   })
 })
 
-test('an object of any shape has a timeline', () => {
+test('returns an empty timeline for a malformed object', () => {
   const odd = { kind: 'Odd', metadata: {}, status: { conditions: 'x', containerStatuses: [null, 3, {}] } }
   expect(entriesOf(odd as unknown as KubeObject, [], [])).toEqual([])
 })
 
-describe('the axis', () => {
+describe('axis', () => {
   const at = (minutes: number): Entry => ({
     ...{ id: String(minutes), type: 'event', lane: 'x', meaning: null },
     ...{ title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes) },
   })
 
-  test('is as short as the events allow', () => {
+  test('defaults to the shortest span that fits the events', () => {
     expect(fittingSpan([], now)).toBe('1h')
     expect(fittingSpan([at(2), at(12)], now)).toBe('15m')
     expect(fittingSpan([at(2), at(61)], now)).toBe('1h')
     expect(fittingSpan([at(2), at(60 * 24 * 30)], now)).toBe('all')
   })
 
-  test('holds everything where all is asked for, and has few round ticks', () => {
+  test('fits every entry with at most 8 ticks when the span is "all"', () => {
     for (const minutes of [3, 50, 600, 20_000, 900_000]) {
       const axis = axisOf('all', [at(minutes)], now)
       expect(placeOn(axis, ago(minutes))).toBeGreaterThan(0)

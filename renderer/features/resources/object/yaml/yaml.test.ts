@@ -21,8 +21,8 @@ const object: KubeObject = {
   spec: { list: [{ name: 'a' }] },
 }
 
-describe('the YAML of an object', () => {
-  it('leaves managedFields out unless asked for, and knows the field of each line', () => {
+describe('YAML document', () => {
+  it('includes managedFields only on request and maps lines to field paths', () => {
     const plain = yamlDocument(object, false)
     expect(plain.text).not.toContain('managedFields')
     expect(yamlDocument(object, true).text).toContain('managedFields')
@@ -36,12 +36,12 @@ describe('the YAML of an object', () => {
     ['abc', 'axc', { from: 1, to: 2, insert: 'x' }],
     ['aaa', 'aaaa', { from: 3, to: 3, insert: 'a' }],
     ['abcd', 'ad', { from: 1, to: 3, insert: '' }],
-  ])('changes from %s to %s by one replacement', (before, after, expected) => {
+  ])('computes a single replacement from %s to %s', (before, after, expected) => {
     expect(replacementOf(before, after)).toEqual(expected)
   })
 })
 
-describe('notes on fields', () => {
+describe('FieldNotes', () => {
   const schema = {
     root: 'Thing',
     schemas: {
@@ -57,7 +57,7 @@ describe('notes on fields', () => {
       },
     },
   }
-  it('bring type, documentation and owners together', () => {
+  it('combines type, description and owners', () => {
     const notes = new FieldNotes(schema, object)
     expect(notes.at(['spec', 'list'])).toMatchObject({
       path: 'spec.list',
@@ -72,7 +72,7 @@ describe('notes on fields', () => {
     })
   })
 
-  it('are empty where no schema is known', () => {
+  it('returns an empty type and description without a schema', () => {
     expect(new FieldNotes(null, object).at(['spec'])).toMatchObject({ type: '', description: '' })
     expect(new FieldNotes(null, object).at([])).toBeNull()
   })
